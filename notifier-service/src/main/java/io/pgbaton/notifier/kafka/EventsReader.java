@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
@@ -34,6 +35,7 @@ public final class EventsReader {
 
     private static final Logger LOG = LoggerFactory.getLogger(EventsReader.class);
     private static final Duration ROOM = Duration.ofMillis(20);
+    private static final Duration REST = Duration.ofMillis(100);
     private static final Duration AGAIN = Duration.ofSeconds(1);
     private static final Duration ALIVE = Duration.ofSeconds(30);
 
@@ -42,6 +44,7 @@ public final class EventsReader {
     private final Counters counters;
     private final OffsetCommitter committer;
     private final AtomicBoolean asked = new AtomicBoolean();
+    private final AtomicBoolean resting = new AtomicBoolean();
     /// Of the batch that is being taken in, what the outbox has not got yet. Guarded by this reader.
     private final List<ReceivedRecord> waiting = new ArrayList<>();
 
@@ -111,9 +114,23 @@ public final class EventsReader {
 
     private void handOver() throws InterruptedException {
         while (open && !offer()) {
+            rest();
             Thread.sleep(ROOM);
         }
         look();
+    }
+
+    /// A channel that may not read on polls every two milliseconds, for a tenth of a core: its thread is given
+    /// something quieter to do.
+    private void rest() {
+        source.ifPresent(channel -> {
+            if (resting.compareAndSet(false, true)) {
+                channel.ask(_ -> {
+                    LockSupport.parkNanos(REST.toNanos());
+                    resting.set(false);
+                });
+            }
+        });
     }
 
     /// True when nothing waits any more.
