@@ -8,6 +8,8 @@ import io.pgbaton.notifier.endpoint.Transport;
 import io.pgbaton.notifier.matching.Glob;
 import io.pgbaton.notifier.route.Routing;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 
 /// A subscriptions file that was read and found right: who hears of what, and how each is reached.
 ///
@@ -42,5 +44,13 @@ public record Subscriptions(
     /// Makes one attempt. No secret comes back with the answer.
     public AttemptOutcome deliver(Delivery delivery, Transport transport) throws InterruptedException {
         return confidential.masked(directory.deliver(delivery, transport));
+    }
+
+    /// Begins one, where that needs no waiting.
+    public Optional<CompletionStage<AttemptOutcome>> begin(Delivery delivery, Transport transport) {
+        return directory
+                .of(delivery.target())
+                .flatMap(endpoint -> endpoint.begin(delivery, transport))
+                .map(begun -> begun.thenApply(confidential::masked));
     }
 }

@@ -61,6 +61,16 @@ public final class OutcomeWriter {
         waiting.add(new Ended(new DeliveryRows.Row(queued, status), written, awaitRoom()));
     }
 
+    /// Takes room for one, if there is some now: for who must not wait.
+    public boolean reserve() {
+        return room.tryAcquire();
+    }
+
+    /// Likewise, after [#reserve] has said yes.
+    public void writeInReserved(QueuedDelivery queued, DeliveryStatus status, Runnable written) {
+        waiting.add(new Ended(new DeliveryRows.Row(queued, status), written, true));
+    }
+
     /// False when there is none. There is no more of what is let in then than the service had in hand before.
     private boolean awaitRoom() {
         try {

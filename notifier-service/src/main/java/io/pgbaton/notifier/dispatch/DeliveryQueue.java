@@ -32,7 +32,7 @@ public final class DeliveryQueue {
     private static final Duration LONGEST_NAP = Duration.ofSeconds(1);
     private static final Duration SHORTEST_NAP = Duration.ofMillis(50);
 
-    private static final Duration GATHER = Duration.ofMillis(1);
+    private static final Duration GATHER = Duration.ofMillis(2);
     private static final int MANY = 50;
 
     private final Duration patience;
@@ -148,6 +148,11 @@ public final class DeliveryQueue {
     /// Takes these away, unless they are under way.
     synchronized void forget(List<QueuedDelivery> gone) {
         gone.stream().filter(queued -> !underWay.contains(queued.id())).forEach(this::remove);
+    }
+
+    /// Ends the wait for work.
+    void changed() {
+        changes.release();
     }
 
     /// Until something comes or goes, or the next delivery is due. With many under way one ends at every moment: some

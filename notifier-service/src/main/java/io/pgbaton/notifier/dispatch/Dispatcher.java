@@ -7,15 +7,23 @@ import io.pgbaton.notifier.delivery.RetrySchedule;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Takes what is due from the queue, has it delivered on virtual threads, and decides what follows from the
-/// outcome.
+/// Takes what is due from the queue, has it delivered, and decides what follows from the outcome. Its own thread waits
+/// for nothing but work: it begins and ends what needs no waiting, as nearly all webhooks do, and all else has a
+/// virtual
+/// thread.
 public final class Dispatcher {
 
     private static final Duration LAST_ATTEMPTS = Duration.ofSeconds(5);
@@ -30,7 +38,12 @@ public final class Dispatcher {
     private final ExecutorService attempts = Executors.newThreadPerTaskExecutor(
             Thread.ofVirtual().name("delivery-", 0).factory());
     private final Thread loop = Thread.ofPlatform().name("dispatcher").daemon().unstarted(this::run);
+    private final BlockingQueue<Ended> ended = new LinkedBlockingQueue<>();
+    /// Begun without a thread, and not concluded. By the dispatcher's thread, and when that has ended by who stops it.
+    private int withoutThread;
     private volatile boolean open = true;
+
+    private record Ended(QueuedDelivery queued, Attempt attempt) {}
 
     public Dispatcher(
             DeliveryQueue queue, Courier courier, OutcomeRecorder recorder, RetrySchedule schedule, Clock clock) {
@@ -60,43 +73,94 @@ public final class Dispatcher {
         }
     }
 
-    /// Begins the attempts that are due.
+    /// Concludes the attempts that are over, and begins those that are due.
     void begin() {
+        for (Ended over = ended.poll(); over != null; over = ended.poll()) {
+            concludeWithoutWaiting(over);
+        }
         for (QueuedDelivery queued : queue.takeDue(clock.instant())) {
-            attempts.execute(() -> handle(queued));
-        }
-    }
-
-    private void handle(QueuedDelivery queued) {
-        try {
-            if (recorder.isOver(queued)) {
-                recorder.bury(queued);
-            } else {
-                attempt(queued);
+            if (!beginWithoutThread(queued)) {
+                onThread(queued, () -> handle(queued));
             }
-        } catch (InterruptedException e) {
-            // the service stops: nothing is known of this attempt, the next run makes it again
-            Thread.currentThread().interrupt();
-        } catch (RuntimeException e) {
-            // a fault of ours in one delivery must neither stop the others nor keep its lane shut for ever
-            LOG.error("delivery {} to {}: {}", queued.id(), queued.delivery().target(), e, e);
-            conclude(queued, AttemptOutcome.Failed.because("internal error: " + e), clock.instant(), System.nanoTime());
         }
     }
 
-    private void attempt(QueuedDelivery queued) throws InterruptedException {
+    private boolean beginWithoutThread(QueuedDelivery queued) {
+        Function<AttemptOutcome, Attempt> attempt = timed(queued);
+        Optional<CompletionStage<AttemptOutcome>> begun;
+        try {
+            begun = recorder.isOver(queued) ? Optional.empty() : courier.begin(queued.delivery());
+        } catch (RuntimeException e) {
+            begun = Optional.of(CompletableFuture.failedFuture(e));
+        }
+        begun.ifPresent(coming -> {
+            withoutThread++;
+            var _ = coming.whenComplete((outcome, fault) -> {
+                ended.add(new Ended(queued, attempt.apply(fault == null ? outcome : ourFault(queued, fault))));
+                queue.changed();
+            });
+        });
+        return begun.isPresent();
+    }
+
+    private void concludeWithoutWaiting(Ended over) {
+        withoutThread--;
+        AttemptOutcome outcome = over.attempt.outcome();
+        Instant now = clock.instant();
+        if (outcome instanceof AttemptOutcome.Delivered && recorder.reserve()) {
+            queue.attempted(over.queued, outcome, now);
+            recorder.deliveredInReserved(tried(over.queued, over.attempt, now));
+        } else {
+            onThread(over.queued, () -> conclude(over.queued, over.attempt));
+        }
+    }
+
+    @FunctionalInterface
+    private interface Waiting {
+        void run() throws InterruptedException;
+    }
+
+    private void onThread(QueuedDelivery queued, Waiting work) {
+        attempts.execute(() -> {
+            try {
+                work.run();
+            } catch (InterruptedException e) {
+                // the service stops: nothing is known of this attempt, the next run makes it again
+                Thread.currentThread().interrupt();
+            } catch (RuntimeException e) {
+                conclude(queued, timed(queued).apply(ourFault(queued, e)));
+            }
+        });
+    }
+
+    /// A fault of ours in one delivery must neither stop the others nor keep its lane shut for ever.
+    private static AttemptOutcome ourFault(QueuedDelivery queued, Throwable fault) {
+        LOG.error("delivery {} to {}: {}", queued.id(), queued.delivery().target(), fault, fault);
+        return AttemptOutcome.Failed.because("internal error: " + fault);
+    }
+
+    private void handle(QueuedDelivery queued) throws InterruptedException {
+        if (recorder.isOver(queued)) {
+            recorder.bury(queued);
+        } else {
+            Function<AttemptOutcome, Attempt> attempt = timed(queued);
+            conclude(queued, attempt.apply(courier.deliver(queued.delivery())));
+        }
+    }
+
+    /// The attempt that begins now, once its outcome is known.
+    private Function<AttemptOutcome, Attempt> timed(QueuedDelivery queued) {
         Instant at = clock.instant();
         long begun = System.nanoTime();
-        conclude(queued, courier.deliver(queued.delivery()), at, begun);
+        return outcome ->
+                new Attempt(queued.progress().attempts() + 1, at, outcome, Duration.ofNanos(System.nanoTime() - begun));
     }
 
-    private void conclude(QueuedDelivery queued, AttemptOutcome outcome, Instant at, long begun) {
+    private void conclude(QueuedDelivery queued, Attempt attempt) {
         Instant now = clock.instant();
-        Duration took = Duration.ofNanos(System.nanoTime() - begun);
-        Attempt attempt = new Attempt(queued.progress().attempts() + 1, at, outcome, took);
-        queue.attempted(queued, outcome, now);
+        queue.attempted(queued, attempt.outcome(), now);
         // nearly all are delivered, and a switch over types costs as much as what follows
-        if (!(outcome instanceof AttemptOutcome.Undelivered undelivered)) {
+        if (!(attempt.outcome() instanceof AttemptOutcome.Undelivered undelivered)) {
             recorder.delivered(tried(queued, attempt, now));
             return;
         }
@@ -129,8 +193,15 @@ public final class Dispatcher {
         open = false;
         loop.interrupt();
         loop.join(JOIN);
+        long end = System.nanoTime() + LAST_ATTEMPTS.toNanos();
+        while (withoutThread > 0 && System.nanoTime() < end) {
+            Ended over = ended.poll(end - System.nanoTime(), TimeUnit.NANOSECONDS);
+            if (over != null) {
+                concludeWithoutWaiting(over);
+            }
+        }
         attempts.shutdown();
-        if (!attempts.awaitTermination(LAST_ATTEMPTS.toMillis(), TimeUnit.MILLISECONDS)) {
+        if (!attempts.awaitTermination(end - System.nanoTime(), TimeUnit.NANOSECONDS)) {
             attempts.shutdownNow();
         }
     }

@@ -63,11 +63,27 @@ public final class OutcomeRecorder {
     }
 
     void delivered(QueuedDelivery queued) {
-        Instant now = stores.clock.instant();
-        LOG.debug("delivered {} to {}", queued.id(), queued.delivery().target());
-        counters.delivery(queued, "delivered");
-        counters.latency(queued, Duration.between(queued.delivery().event().at(), now));
+        count(queued);
         end(queued, DeliveryStatus.DELIVERED);
+    }
+
+    /// Takes the room to write one end down, if there is some now. [#deliveredInReserved] has to follow.
+    boolean reserve() {
+        return stores.writer.reserve();
+    }
+
+    /// For a program, which follows no incidents. Waits for nothing.
+    void deliveredInReserved(QueuedDelivery queued) {
+        count(queued);
+        stores.writer.writeInReserved(queued, DeliveryStatus.DELIVERED, () -> settle(queued));
+        queue.done(queued);
+    }
+
+    private void count(QueuedDelivery delivered) {
+        LOG.debug("delivered {} to {}", delivered.id(), delivered.delivery().target());
+        counters.delivery(delivered, "delivered");
+        counters.latency(
+                delivered, Duration.between(delivered.delivery().event().at(), stores.clock.instant()));
     }
 
     /// Stays in the queue, unless it waits for so long that the log is the better place, or its receiver is to be
@@ -135,7 +151,7 @@ public final class OutcomeRecorder {
     private void setAside(Target target) {
         List<QueuedDelivery> waiting = queue.withdraw(target);
         if (stores.deliveryLog.open(List.of(), waiting) && stores.deliveryLog.release(waiting)) {
-            waiting.forEach(queued -> stores.offsetTracker.settled(queued.position(), queued.id()));
+            waiting.forEach(this::settle);
         } else {
             waiting.forEach(queue::add);
         }
@@ -191,14 +207,18 @@ public final class OutcomeRecorder {
             stores.writer.write(queued, status);
             done(queued);
         } else {
-            stores.writer.write(queued, status, () -> stores.offsetTracker.settled(queued.position(), queued.id()));
+            stores.writer.write(queued, status, () -> settle(queued));
             queue.done(queued);
         }
     }
 
     private void done(QueuedDelivery queued) {
-        stores.offsetTracker.settled(queued.position(), queued.id());
+        settle(queued);
         queue.done(queued);
+    }
+
+    private void settle(QueuedDelivery queued) {
+        stores.offsetTracker.settled(queued.position(), queued.id());
     }
 
     private static String inWords(QueuedDelivery queued) {

@@ -4,6 +4,8 @@ import io.pgbaton.notifier.delivery.AttemptOutcome;
 import io.pgbaton.notifier.delivery.Delivery;
 import io.pgbaton.notifier.delivery.Target;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 
 /// How a target is reached: a record of its channel, in the channel's own package. Secrets stay out of
 /// `toString`.
@@ -28,4 +30,9 @@ public interface Endpoint {
 
     /// Makes one attempt, and gives up within `transport.patience()`. Retries are not its business.
     AttemptOutcome deliver(Delivery delivery, Transport transport) throws InterruptedException;
+
+    /// Begins the same attempt and waits for nothing. Empty when that cannot be, now or ever.
+    default Optional<CompletionStage<AttemptOutcome>> begin(Delivery delivery, Transport transport) {
+        return Optional.empty();
+    }
 }

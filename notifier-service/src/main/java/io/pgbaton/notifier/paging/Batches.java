@@ -9,6 +9,8 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
 /// Delivers what the subscriptions say, and puts into one request what is due at the same time to a program
@@ -35,6 +37,13 @@ public final class Batches implements Courier {
             return subscriptions.get().deliver(delivery, transport);
         }
         return gatherings.join(delivery, () -> 0, this::sent);
+    }
+
+    @Override
+    public Optional<CompletionStage<AttemptOutcome>> begin(Delivery delivery) {
+        return delivery.target().gathers()
+                ? Optional.empty()
+                : subscriptions.get().begin(delivery, transport);
     }
 
     private Map<String, AttemptOutcome> sent(List<Delivery> all) throws InterruptedException {

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
@@ -59,6 +60,11 @@ public final class PageDesk implements Courier {
         this.alerts = books.alerts;
         this.routing = routing;
         this.clock = clock;
+    }
+
+    @Override
+    public Optional<CompletionStage<AttemptOutcome>> begin(Delivery delivery) {
+        return delivery.target().followsIncidents() ? Optional.empty() : courier.begin(delivery);
     }
 
     @Override

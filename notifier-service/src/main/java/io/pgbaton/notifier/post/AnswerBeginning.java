@@ -31,7 +31,7 @@ final class AnswerBeginning implements BodyCodec<Void>, BodyStream<Void> {
     }
 
     /// In one line.
-    synchronized String text() {
+    String text() {
         if (body.size() == 0) {
             return "";
         }
@@ -41,7 +41,7 @@ final class AnswerBeginning implements BodyCodec<Void>, BodyStream<Void> {
                 .strip();
     }
 
-    private synchronized boolean isEnough(Buffer chunk) {
+    private boolean isEnough(Buffer chunk) {
         body.write(chunk.getBytes(), 0, Math.min(chunk.length(), MOST_READ - body.size()));
         return body.size() >= MOST_READ;
     }

@@ -1,5 +1,6 @@
 package io.pgbaton.notifier.post;
 
+import io.pgbaton.notifier.post.host.AddressGuard;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;

@@ -1,6 +1,8 @@
 package io.pgbaton.notifier.post;
 
 import io.pgbaton.notifier.delivery.AttemptOutcome;
+import io.pgbaton.notifier.post.host.AddressGuard;
+import io.pgbaton.notifier.post.host.KnownHosts;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
@@ -19,13 +21,18 @@ import java.net.UnknownHostException;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/// Sends requests to receivers, thousands at once over two threads: HTTP/2 where TLS agrees on it, connections
-/// that are used again. Whoever waits for an answer does so on a virtual thread.
+/// Sends requests to receivers, thousands at once over a few threads: HTTP/2 where TLS agrees on it, connections
+/// that are used again.
 public final class HttpSender implements AutoCloseable {
 
     private static final Duration TO_CONNECT = Duration.ofSeconds(5);
@@ -33,7 +40,10 @@ public final class HttpSender implements AutoCloseable {
     /// closed.
     private static final int IDLE_SECONDS = 4;
     private static final int MOST_CONNECTIONS = 64;
-    private static final int LOOPS = 2;
+    /// Half of the cores: what is sent has to be made, and written down.
+    private static final int LOOPS = Math.clamp(Runtime.getRuntime().availableProcessors() / 2, 1, 4);
+    /// Only an event loop that has ended lets a request take longer than its patience.
+    private static final Duration OVERDUE = Duration.ofSeconds(5);
 
     private final Vertx vertx = Vertx.vertx(new VertxOptions()
             .setEventLoopPoolSize(LOOPS)
@@ -47,6 +57,7 @@ public final class HttpSender implements AutoCloseable {
     private final AtomicInteger sent = new AtomicInteger();
     private final ClientsByWay<Way, WebClient> clients =
             new ClientsByWay<>(this::client, WebClient::close, System::nanoTime);
+    private final KnownHosts hosts = new KnownHosts(System::nanoTime);
     private final Duration patience;
     private final Clock clock;
 
@@ -56,31 +67,54 @@ public final class HttpSender implements AutoCloseable {
         this.clock = clock;
     }
 
-    private record Way(boolean secure, HttpTls tls) {}
+    /// Each event loop has connections of its own: one of another's would cost two wake-ups a request.
+    private record Way(boolean secure, HttpTls tls, int loop) {}
 
+    /// Waits for the answer, and before that for the addresses of the receiver's host.
     public AttemptOutcome send(Post post) throws InterruptedException {
-        List<InetAddress> addresses;
+        CompletableFuture<AttemptOutcome> outcome;
         try {
-            addresses = List.of(InetAddress.getAllByName(post.to().url().getHost()));
+            outcome = begin(post, hosts.lookUp(post.to().url().getHost()));
         } catch (UnknownHostException e) {
             return AttemptOutcome.Failed.because("its host has no address");
         }
+        try {
+            return outcome.get(patience.plus(OVERDUE).toMillis(), TimeUnit.MILLISECONDS);
+        } catch (TimeoutException e) {
+            return failed(e, post);
+        } catch (ExecutionException e) {
+            return failed(e.getCause() == null ? e : e.getCause(), post);
+        }
+    }
+
+    /// Waits for nothing; the outcome comes on an event loop. Empty, and `post` is not made, while the addresses of
+    /// the receiver's host would have to be looked up: [#send] does that.
+    public Optional<CompletionStage<AttemptOutcome>> begin(HttpAddress to, Supplier<Post> post) {
+        return hosts.known(to.url().getHost()).map(addresses -> begin(post.get(), addresses));
+    }
+
+    private CompletableFuture<AttemptOutcome> begin(Post post, List<InetAddress> addresses) {
         if (post.to().reach() == HttpAddress.Reach.PUBLIC_ONLY
                 && addresses.stream().anyMatch(AddressGuard::isPrivate)) {
-            return new AttemptOutcome.Refused(
-                    "its host has a private address; allow-private: true in the subscriptions file allows that");
+            return CompletableFuture.completedFuture(new AttemptOutcome.Refused(
+                    "its host has a private address; allow-private: true in the subscriptions file allows that"));
         }
-        PostInFlight inFlight = new PostInFlight(post);
-        try (var shared = clients.enter(new Way(post.to().isSecure(), post.to().tls()))) {
-            // on an event loop: elsewhere an answer could be there and gone before anybody reads it
-            loops.get(Math.floorMod(sent.getAndIncrement(), LOOPS))
-                    .runOnContext(_ -> inFlight.begin(shared.client(), addresses));
-            return inFlight.await(patience).outcome(clock.instant());
-        } catch (TimeoutException e) {
-            return AttemptOutcome.Failed.because("no answer within " + patience.toSeconds() + " s");
-        } catch (ExecutionException e) {
-            return AttemptOutcome.Failed.because(inWords(e.getCause() == null ? e : e.getCause(), post));
-        }
+        int loop = Math.floorMod(sent.getAndIncrement(), LOOPS);
+        var shared = clients.enter(new Way(post.to().isSecure(), post.to().tls(), loop));
+        PostInFlight inFlight = new PostInFlight(post, vertx);
+        // on an event loop: elsewhere an answer could be there and gone before anybody reads it
+        loops.get(loop).runOnContext(_ -> inFlight.begin(shared.client(), addresses, patience));
+        return inFlight.answer().handle((answer, why) -> {
+            shared.close();
+            return why == null ? answer.outcome(clock.instant()) : failed(why, post);
+        });
+    }
+
+    private AttemptOutcome failed(Throwable why, Post post) {
+        return AttemptOutcome.Failed.because(
+                why instanceof TimeoutException
+                        ? "no answer within " + patience.toSeconds() + " s"
+                        : inWords(why, post));
     }
 
     private WebClient client(Way way) {
@@ -100,8 +134,8 @@ public final class HttpSender implements AutoCloseable {
                     .addCertValue(Buffer.buffer(way.tls.certificate()))
                     .addKeyValue(Buffer.buffer(way.tls.key())));
         }
-        WebClient client = WebClient.wrap(
-                vertx.createHttpClient(options, new PoolOptions().setHttp1MaxSize(MOST_CONNECTIONS)), options);
+        PoolOptions pool = new PoolOptions().setHttp1MaxSize(MOST_CONNECTIONS / LOOPS);
+        WebClient client = WebClient.wrap(vertx.createHttpClient(options, pool), options);
         ((WebClientInternal) client).addInterceptor(PostInFlight::follow);
         return client;
     }

@@ -1,9 +1,11 @@
 package io.pgbaton.notifier.post;
 
 import io.vertx.core.Future;
+import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClientRequest;
 import io.vertx.core.http.HttpClientResponse;
+import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.RequestOptions;
 import io.vertx.core.net.SocketAddress;
@@ -15,38 +17,58 @@ import java.net.InetAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /// One request under way: sent once, to the first of the checked addresses that takes a connection. Of the
 /// answer the beginning is read, and a long one cut off: nobody can fill the memory or keep a delivery busy
-/// with an endless body.
+/// with an endless body. All of it happens on one event loop.
 final class PostInFlight {
 
     private final Post post;
+    private final Vertx vertx;
     private final AnswerBeginning body = new AnswerBeginning(this);
     private final CompletableFuture<HttpAnswer> answer = new CompletableFuture<>();
     private @Nullable HttpClientRequest request;
     private @Nullable HttpClientResponse head;
-    private boolean ended;
-    private boolean givenUp;
 
-    PostInFlight(Post post) {
+    PostInFlight(Post post, Vertx vertx) {
         this.post = post;
+        this.vertx = vertx;
     }
 
-    void begin(WebClient client, List<InetAddress> addresses) {
+    /// The answer, or why there is none: a `TimeoutException` when it has not come in time. A status counts also when
+    /// the rest does not come.
+    CompletableFuture<HttpAnswer> answer() {
+        return answer;
+    }
+
+    void begin(WebClient client, List<InetAddress> addresses, Duration patience) {
+        long timer = vertx.setTimer(Math.max(1, patience.toMillis()), _ -> cut());
         Future<HttpResponse<Void>> sent = send(client, addresses.getFirst());
         for (InetAddress next : addresses.subList(1, addresses.size())) {
-            sent = sent.recover(why -> isConnected() ? Future.failedFuture(why) : send(client, next));
+            sent = sent.recover(
+                    why -> request != null || answer.isDone() ? Future.failedFuture(why) : send(client, next));
         }
-        sent.onComplete(result -> end(result.cause()));
+        sent.onComplete(result -> {
+            vertx.cancelTimer(timer);
+            if (!complete()) {
+                answer.completeExceptionally(result.cause());
+            }
+        });
     }
 
     /// To this address, whatever its name leads to by now; TLS still asks for the name.
     private Future<HttpResponse<Void>> send(WebClient client, InetAddress address) {
+        try {
+            return prepared(client, address).sendBuffer(Buffer.buffer(post.body()));
+        } catch (RuntimeException e) {
+            // a header that HTTP cannot carry, a key that is none
+            return Future.failedFuture(e);
+        }
+    }
+
+    private HttpRequest<Void> prepared(WebClient client, InetAddress address) {
         HttpRequest<Void> prepared = client.request(
                         HttpMethod.POST,
                         SocketAddress.inetSocketAddress(post.to().port(), address.getHostAddress()),
@@ -57,7 +79,7 @@ final class PostInFlight {
                                 .setURI(post.to().path()))
                 .as(body);
         post.headers().forEach(prepared::putHeader);
-        return prepared.sendBuffer(Buffer.buffer(post.body()));
+        return prepared;
     }
 
     /// What the client does at each step. It keeps request and answer to itself until the end of the body,
@@ -66,7 +88,7 @@ final class PostInFlight {
         if (step.request().bodyCodec() instanceof AnswerBeginning beginning) {
             switch (step.phase()) {
                 case SEND_REQUEST -> beginning.post().connected(step.clientRequest());
-                case RECEIVE_RESPONSE -> beginning.post().answered(step.clientResponse());
+                case RECEIVE_RESPONSE -> beginning.post().head = step.clientResponse();
                 default -> {
                     // nothing to remember
                 }
@@ -75,64 +97,31 @@ final class PostInFlight {
         step.next();
     }
 
-    private synchronized void connected(HttpClientRequest connected) {
+    /// What nobody waits for any more is not sent.
+    private void connected(HttpClientRequest connected) {
         request = connected;
-        if (givenUp) {
+        if (answer.isDone()) {
             connected.reset();
         }
     }
 
-    private synchronized boolean isConnected() {
-        return request != null;
-    }
-
-    private synchronized void answered(HttpClientResponse response) {
-        head = response;
-    }
-
-    /// The rest of the answer does not matter.
-    synchronized void cut() {
-        complete();
-        giveUp();
-    }
-
-    private synchronized void end(@Nullable Throwable failure) {
-        ended = true;
-        complete();
-        if (failure != null) {
-            answer.completeExceptionally(failure);
+    /// What has not come of the answer does not matter.
+    void cut() {
+        if (!complete()) {
+            answer.completeExceptionally(new TimeoutException());
         }
-    }
-
-    private synchronized void complete() {
-        HttpClientResponse response = head;
-        if (response != null) {
-            String retryAfter = response.getHeader("retry-after");
-            answer.complete(new HttpAnswer(response.statusCode(), body.text(), retryAfter == null ? "" : retryAfter));
-        }
-    }
-
-    /// The answer, or why there is none. A status counts also when the rest does not come in time.
-    HttpAnswer await(Duration patience) throws InterruptedException, ExecutionException, TimeoutException {
-        try {
-            return answer.get(patience.toMillis(), TimeUnit.MILLISECONDS);
-        } catch (TimeoutException e) {
-            complete();
-            if (answer.isDone()) {
-                return answer.get();
-            }
-            throw e;
-        } finally {
-            giveUp();
-        }
-    }
-
-    /// What nobody waits for any more does not go on: neither a connection that is still being made, nor a long
-    /// answer.
-    private synchronized void giveUp() {
-        givenUp = true;
-        if (!ended && request != null) {
+        if (request != null) {
             request.reset();
         }
+    }
+
+    /// False while there is no status.
+    private boolean complete() {
+        HttpClientResponse response = head;
+        if (response != null) {
+            String retryAfter = response.getHeader(HttpHeaders.RETRY_AFTER);
+            answer.complete(new HttpAnswer(response.statusCode(), body.text(), retryAfter == null ? "" : retryAfter));
+        }
+        return response != null;
     }
 }

@@ -12,6 +12,8 @@ import io.pgbaton.notifier.post.Post;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 
 /// Where events are posted to, signed with each of `keys`.
 public record Webhook(String name, HttpAddress address, Payload payload, List<SigningKey> keys, int perSecond)
@@ -28,10 +30,19 @@ public record Webhook(String name, HttpAddress address, Payload payload, List<Si
 
     @Override
     public Post post(Telling telling) {
-        return signed(
-                payload.post(address, telling.delivery().event()),
-                telling.delivery().id(),
-                telling.at());
+        return post(telling.delivery(), telling.at());
+    }
+
+    @Override
+    public Optional<CompletionStage<AttemptOutcome>> begin(Delivery delivery, Transport transport) {
+        return transport
+                .ways()
+                .http()
+                .begin(address, () -> post(delivery, transport.clock().instant()));
+    }
+
+    private Post post(Delivery delivery, Instant at) {
+        return signed(payload.post(address, delivery.event()), delivery.id(), at);
     }
 
     /// The id is that of these together: a receiver knows single events again by their own.

@@ -1,9 +1,11 @@
 package io.pgbaton.notifier.post;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.pgbaton.notifier.ReceivingHook;
 import io.pgbaton.notifier.delivery.AttemptOutcome;
+import io.pgbaton.notifier.post.host.AddressGuard;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;
@@ -17,6 +19,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -59,6 +62,46 @@ class HttpSenderTest {
         hook.behave(_ -> ReceivingHook.Answer.of(status));
 
         assertThat(post().label()).isEqualTo(result);
+    }
+
+    @Test
+    void nobodyWaitsForAReceiverWhoseAddressIsKnown() throws Exception {
+        HttpAddress to = new HttpAddress(URI.create(hook.url()), HttpAddress.Reach.PRIVATE_TOO, HttpTls.USUAL);
+        assertThat(http.begin(to, () -> Post.json(to, Map.of()))).isEmpty();
+        assertThat(hook.received()).isEmpty();
+
+        assertThat(begun(to).label()).isEqualTo("delivered");
+    }
+
+    @Test
+    void aKnownAddressIsRefusedAllTheSame() {
+        HttpAddress to = new HttpAddress(URI.create(hook.url()), HttpAddress.Reach.PUBLIC_ONLY, HttpTls.USUAL);
+
+        assertThat(begun(to)).isInstanceOf(AttemptOutcome.Refused.class);
+        assertThat(hook.received()).isEmpty();
+    }
+
+    /// After the address was looked up for another request.
+    private AttemptOutcome begun(HttpAddress to) {
+        Post post = Post.json(to, Map.of());
+        return await().atMost(Duration.ofMinutes(1))
+                .until(
+                        () -> {
+                            http.send(post);
+                            return http.begin(to, () -> post);
+                        },
+                        Optional::isPresent)
+                .orElseThrow()
+                .toCompletableFuture()
+                .join();
+    }
+
+    @Test
+    void aHeaderThatHttpCannotCarryIsAFailureAtOnce() throws Exception {
+        HttpAddress to = new HttpAddress(URI.create(hook.url()), HttpAddress.Reach.PRIVATE_TOO, HttpTls.USUAL);
+
+        assertThat(http.send(Post.json(to, Map.of()).with("x-odd", "a\r\nb")).reply())
+                .startsWith("IllegalArgumentException");
     }
 
     @Test

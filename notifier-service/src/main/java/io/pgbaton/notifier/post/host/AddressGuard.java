@@ -1,4 +1,4 @@
-package io.pgbaton.notifier.post;
+package io.pgbaton.notifier.post.host;
 
 import java.net.Inet4Address;
 import java.net.Inet6Address;
@@ -7,14 +7,14 @@ import java.util.Arrays;
 
 /// Keeps a receiver from being pointed into the network the notifier stands in: what a subscription may name is
 /// otherwise a way to reach every service that trusts its neighbours.
-final class AddressGuard {
+public final class AddressGuard {
 
     /// 64:ff9b::/96, by which hosts without IPv4 reach it.
     private static final byte[] NAT64 = {0, 0x64, (byte) 0xFF, (byte) 0x9B, 0, 0, 0, 0, 0, 0, 0, 0};
 
     private AddressGuard() {}
 
-    static boolean isPrivate(InetAddress address) {
+    public static boolean isPrivate(InetAddress address) {
         return address.isLoopbackAddress()
                 || address.isAnyLocalAddress()
                 || address.isLinkLocalAddress()

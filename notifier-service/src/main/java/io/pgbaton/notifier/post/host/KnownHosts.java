@@ -1,0 +1,41 @@
+package io.pgbaton.notifier.post.host;
+
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongSupplier;
+
+/// The addresses that hosts had a moment ago. Java remembers them too, but does not say whether asking would wait.
+public final class KnownHosts {
+
+    private static final Duration FRESH = Duration.ofSeconds(5);
+
+    private final Map<String, Found> hosts = new ConcurrentHashMap<>();
+    private final LongSupplier nanoTime;
+
+    public KnownHosts(LongSupplier nanoTime) {
+        this.nanoTime = nanoTime;
+    }
+
+    private record Found(List<InetAddress> addresses, long nanoTime) {}
+
+    /// Waits for the system's resolver.
+    public List<InetAddress> lookUp(String host) throws UnknownHostException {
+        List<InetAddress> addresses = List.of(InetAddress.getAllByName(host));
+        hosts.values().removeIf(found -> !isFresh(found));
+        hosts.put(host, new Found(addresses, nanoTime.getAsLong()));
+        return addresses;
+    }
+
+    public Optional<List<InetAddress>> known(String host) {
+        return Optional.ofNullable(hosts.get(host)).filter(this::isFresh).map(Found::addresses);
+    }
+
+    private boolean isFresh(Found found) {
+        return nanoTime.getAsLong() - found.nanoTime < FRESH.toNanos();
+    }
+}
