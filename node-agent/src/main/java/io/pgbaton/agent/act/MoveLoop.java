@@ -78,7 +78,7 @@ public final class MoveLoop {
         this.standbyMoves = new StandbyMoves(server, cluster, lineage);
         this.messages = new MoveMessages(cluster.events(), standbyMoves, backoff);
         this.fencing = fencing;
-        this.requiredSettings = new RequiredSettings(server, cluster);
+        this.requiredSettings = new RequiredSettings(server, cluster, session::lend);
         this.serviceOrders = new ServiceOrders(server, cluster);
         this.catchUp = new ArchiveCatchUp(server);
     }

@@ -40,6 +40,11 @@ public final class ReadySession {
         }
     }
 
+    /// For a short question by the thread that keeps it; not to be closed.
+    public Connection lend() throws SQLException {
+        return take().connection();
+    }
+
     /// Proven to work: one that broke while it was kept is replaced.
     Open take() throws SQLException {
         Open kept = open;

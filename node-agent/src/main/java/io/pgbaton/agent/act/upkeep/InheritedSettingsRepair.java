@@ -52,15 +52,22 @@ public final class InheritedSettingsRepair {
         return another;
     }
 
-    /// The server runs and answers.
-    void look() throws IOException {
+    /// A session that is open already, and stays so.
+    @FunctionalInterface
+    public interface Kept {
+        Connection lend() throws SQLException;
+    }
+
+    /// The server runs and answers. Every election writes into the file, and its next step would wait for a login:
+    /// with TLS and SCRAM that is the longest thing an agent does in it.
+    void look(Kept session) throws IOException {
         FileTime changed = changed();
         boolean wait = !failure.isEmpty() && System.nanoTime() - failedAt < AGAIN_NANOS;
         if (changed.equals(lookedAt) || wait) {
             return;
         }
         try {
-            List<OverruledSetting> found = found();
+            List<OverruledSetting> found = overruling.whileRunning(session.lend());
             Map<String, String> settings = overruling.lacking();
             found.forEach(one -> settings.put(one.name(), one.set()));
             if (!settings.isEmpty()) {
@@ -77,13 +84,6 @@ public final class InheritedSettingsRepair {
                 failure = why;
                 LOG.warn("what is left in the server's configuration cannot be overruled: {}", why);
             }
-        }
-    }
-
-    private List<OverruledSetting> found() throws SQLException {
-        try (Connection connection =
-                server.postgres().connect(server.config().timing().hang())) {
-            return overruling.whileRunning(connection);
         }
     }
 

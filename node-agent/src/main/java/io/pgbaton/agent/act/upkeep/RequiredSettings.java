@@ -25,11 +25,13 @@ public final class RequiredSettings {
     private final ClusterContext cluster;
     private final ReplicationSettings replicationSettings;
     private final InheritedSettingsRepair inheritedSettings;
+    private final InheritedSettingsRepair.Kept session;
     private boolean settled;
     private boolean delayed;
     private String said = "";
 
-    public RequiredSettings(ServerContext server, ClusterContext cluster) {
+    public RequiredSettings(ServerContext server, ClusterContext cluster, InheritedSettingsRepair.Kept session) {
+        this.session = session;
         this.server = server;
         this.cluster = cluster;
         this.replicationSettings = new ReplicationSettings(
@@ -73,7 +75,7 @@ public final class RequiredSettings {
             server.postgres().configure(replicationSettings.always());
             settled = true;
         }
-        inheritedSettings.look();
+        inheritedSettings.look(session);
         keepName(seen);
         if (!delayed && seen.streams()) {
             if (!replicationSettings.delayed().isEmpty()) {
