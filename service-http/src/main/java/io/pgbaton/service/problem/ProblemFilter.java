@@ -50,6 +50,7 @@ public class ProblemFilter implements ContainerResponseFilter {
             case 413 -> "the body is too large";
             case 414 -> "the address is too long";
             case 415 -> "only JSON is taken: say Content-Type: application/json";
+            case 431 -> "the headers are too long";
             default -> status + " " + Problem.of(status, "").title();
         };
     }
