@@ -3,8 +3,8 @@ package io.pgbaton.monitor.findings;
 import io.pgbaton.contracts.ClusterEvent;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.Severity;
+import io.pgbaton.monitor.diagnose.Diagnosis;
 import io.pgbaton.monitor.diagnose.finding.ClusterFinding;
-import io.pgbaton.monitor.diagnose.finding.FindingKind;
 import io.pgbaton.monitor.diagnose.ledger.FindingKey;
 import io.pgbaton.monitor.diagnose.ledger.OpenFinding;
 import io.pgbaton.monitor.fleet.ClusterNow;
@@ -13,6 +13,7 @@ import java.math.RoundingMode;
 import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /// What is said of a finding. `finding_id` is the same in both events; their own ids follow from it, so that
 /// one which is sent twice is one event.
@@ -21,15 +22,8 @@ final class FindingEvents {
     private FindingEvents() {}
 
     static ClusterEvent opened(ClusterNow now, ClusterFinding found, OpenFinding open) {
-        Map<String, String> data = data(open);
-        FindingKind kind = found.kind();
-        ClusterFinding.Figure figure = found.figure();
-        if (figure != null) {
-            data.put("figure", plain(figure.value()));
-            data.put("threshold", plain(figure.limit()));
-            kind.limit().ifPresent(limit -> data.put("unit", limit.quantity().unit()));
-        }
-        data.put("advice", kind.advice());
+        Map<String, String> data = data(open, found.figure());
+        data.put("advice", found.kind().advice());
         return event(
                 now,
                 open,
@@ -37,9 +31,10 @@ final class FindingEvents {
                 new ClusterEvent.Outcome(true, open.severity(), open.sentence(), data));
     }
 
-    static ClusterEvent resolved(ClusterNow now, OpenFinding over) {
+    /// `figure` is that of when it was opened.
+    static ClusterEvent resolved(ClusterNow now, OpenFinding over, ClusterFinding.@Nullable Figure figure) {
         long seconds = Duration.between(over.opened(), now.asOf()).toSeconds();
-        Map<String, String> data = data(over);
+        Map<String, String> data = data(over, figure);
         data.put("seconds", Long.toString(seconds));
         Severity severity = EventKind.FINDING_RESOLVED.severity();
         return event(
@@ -49,11 +44,18 @@ final class FindingEvents {
                 new ClusterEvent.Outcome(true, severity, "no longer: " + over.sentence(), data));
     }
 
-    private static Map<String, String> data(OpenFinding open) {
+    private static Map<String, String> data(OpenFinding open, ClusterFinding.@Nullable Figure figure) {
         FindingKey key = open.key();
         Map<String, String> data = new TreeMap<>(Map.of("finding", key.finding(), "finding_id", open.id()));
         if (!key.thing().isEmpty()) {
             data.put("thing", key.thing());
+        }
+        if (figure != null) {
+            data.put("figure", plain(figure.value()));
+            data.put("threshold", plain(figure.limit()));
+            Diagnosis.check(key.finding())
+                    .flatMap(check -> check.kind().limit())
+                    .ifPresent(limit -> data.put("unit", limit.quantity().unit()));
         }
         return data;
     }

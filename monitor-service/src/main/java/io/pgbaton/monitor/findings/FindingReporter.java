@@ -73,7 +73,8 @@ final class FindingReporter {
             }
             case FindingChange.Resolves(var now, var over) -> {
                 if (FindingTable.resolve(connection, over, now.asOf())) {
-                    UnsentEvents.add(connection, FindingEvents.resolved(now, over));
+                    UnsentEvents.add(
+                            connection, FindingEvents.resolved(now, over, FindingTable.figure(connection, over)));
                 }
             }
         }

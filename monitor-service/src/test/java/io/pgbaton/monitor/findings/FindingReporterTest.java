@@ -101,6 +101,10 @@ class FindingReporterTest {
             ClusterEvent over = told.getLast();
             assertThat(over.subject().kind()).isEqualTo("finding_resolved");
             assertThat(over.outcome().details()).isEqualTo("no longer: The standby n2 is 40 MB behind the primary.");
+            assertThat(over.outcome().data())
+                    .containsEntry("figure", Long.toString(40 * MB))
+                    .containsEntry("threshold", Long.toString(16 * MB))
+                    .containsEntry("unit", "bytes");
             assertThat(over.outcome().data().get("finding_id"))
                     .isEqualTo(opened.outcome().data().get("finding_id"));
             assertThat(server.query("SELECT count(*) || ' ' || count(resolved) FROM repmgr.findings"))

@@ -82,4 +82,15 @@ public final class FindingTable {
             return update.executeUpdate() == 1;
         }
     }
+
+    /// What was measured when it was opened; null where nothing was.
+    public static ClusterFinding.@Nullable Figure figure(Connection connection, OpenFinding one) throws SQLException {
+        String sql = "SELECT figure, threshold FROM repmgr.findings WHERE finding_id = ? AND figure IS NOT NULL";
+        try (PreparedStatement query = connection.prepareStatement(sql)) {
+            query.setString(1, one.id());
+            try (ResultSet row = query.executeQuery()) {
+                return row.next() ? new ClusterFinding.Figure(row.getDouble(1), row.getDouble(2), true) : null;
+            }
+        }
+    }
 }
