@@ -30,13 +30,19 @@ final class CopyBench implements Runnable {
     @Option(names = "--rows", paramLabel = "N", description = "samples to write (default: ${DEFAULT-VALUE})")
     private int rows = 500_000;
 
+    @Option(
+            names = "--seconds",
+            paramLabel = "N",
+            description = "how long it writes on afterwards, to see its memory (default: ${DEFAULT-VALUE})")
+    private int seconds = 180;
+
     @Override
     public void run() {
         Installation installation = Installation.find();
         Path monitor = installation.distribution().resolve("lib").resolve("monitor");
         try (PostgresServer server = PostgresServer.running()) {
             String line = ExternalCommand.run(
-                    PATIENCE,
+                    PATIENCE.plusSeconds(seconds),
                     List.of(
                             installation
                                     .javaHome()
@@ -49,7 +55,8 @@ final class CopyBench implements Runnable {
                                     + monitor.resolve("lib").resolve("main") + "/*",
                             "io.pgbaton.monitor.history.HistoryBench",
                             server.jdbcUrl(),
-                            Integer.toString(rows)));
+                            Integer.toString(rows),
+                            Integer.toString(seconds)));
             bench.show(figures(line));
         }
     }
@@ -64,7 +71,17 @@ final class CopyBench implements Runnable {
                             "bare COPY", result.path("bareCopyRowsPerSecond").asDouble(), "rows/s", ""),
                     new Measurement(
                             "history", result.path("historyRowsPerSecond").asDouble(), "rows/s", "50,000"),
-                    new Measurement("history to bare COPY", result.path("ratio").asDouble(), "", "0.5"));
+                    new Measurement("history to bare COPY", result.path("ratio").asDouble(), "", "0.5"),
+                    new Measurement(
+                            "heap in use at first",
+                            result.path("firstHeapBytes").asDouble() / (1 << 20),
+                            "MiB",
+                            ""),
+                    new Measurement(
+                            "heap in use at last",
+                            result.path("lastHeapBytes").asDouble() / (1 << 20),
+                            "MiB",
+                            "the same"));
         } catch (JsonProcessingException e) {
             throw new FleetException("the bench printed no result: " + output, e);
         }

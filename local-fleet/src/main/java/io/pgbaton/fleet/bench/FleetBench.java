@@ -1,16 +1,19 @@
 package io.pgbaton.fleet.bench;
 
 import io.pgbaton.contracts.Topic;
+import io.pgbaton.fleet.FleetException;
 import io.pgbaton.fleet.bench.measure.BenchSetup;
 import io.pgbaton.fleet.bench.measure.Measurement;
 import io.pgbaton.fleet.bench.measure.NewestRow;
 import io.pgbaton.fleet.kafka.KafkaBroker;
 import io.pgbaton.fleet.kafka.KafkaTopics;
 import io.pgbaton.fleet.postgres.PostgresServer;
+import io.pgbaton.fleet.postgres.StopMode;
 import io.pgbaton.fleet.process.Deadline;
 import io.pgbaton.fleet.process.Folders;
 import io.pgbaton.fleet.programs.Installation;
 import io.pgbaton.fleet.simulated.MonitorProcess;
+import io.pgbaton.fleet.simulated.SimulatedDay;
 import io.pgbaton.fleet.simulated.SimulatedFleet;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -33,6 +36,8 @@ import picocli.CommandLine.Option;
 final class FleetBench implements Runnable {
 
     private static final int CALLS = 100;
+    private static final int FRESH_SECONDS = 5;
+    private static final String FIRST_PAGE = "/api/v1/clusters?limit=100";
     private static final Duration LONGEST = Duration.ofSeconds(20);
     private static final Pattern HEAP =
             Pattern.compile("(?m)^jvm_memory_used_bytes\\{[^}]*area=\"heap\"[^}]*} (\\S+)$");
@@ -61,6 +66,12 @@ final class FleetBench implements Runnable {
     @Option(names = "--java-options", paramLabel = "OPTIONS", description = "more options for the monitor's JVM")
     private String options = "";
 
+    @Option(
+            names = "--database-away",
+            paramLabel = "SECONDS",
+            description = "afterwards stop the database for so long, and see how fast the history catches up")
+    private int away;
+
     @Override
     public void run() {
         Installation installation = Installation.find();
@@ -73,7 +84,11 @@ final class FleetBench implements Runnable {
             try (MonitorProcess monitor = new MonitorProcess(
                     installation, broker.bootstrapServers(), history, ("-Xmx" + heap + " " + options).strip())) {
                 monitor.awaitReady();
-                bench.show(measure(monitor, new NewestRow(history)));
+                List<Measurement> figures = measure(monitor, history);
+                if (away > 0) {
+                    figures.addAll(catchUp(monitor, history));
+                }
+                bench.show(figures);
             } finally {
                 speakers.destroyForcibly();
             }
@@ -104,8 +119,10 @@ final class FleetBench implements Runnable {
         }
     }
 
-    private List<Measurement> measure(MonitorProcess monitor, NewestRow newest) {
+    private List<Measurement> measure(MonitorProcess monitor, PostgresServer history) {
+        NewestRow newest = new NewestRow(history);
         pass(settle);
+        SimulatedDay.write(history);
         double cpu = monitor.usage().cpuSeconds();
         long heartbeats = newest.heartbeatsStored();
         long begin = System.nanoTime();
@@ -129,14 +146,39 @@ final class FleetBench implements Runnable {
         figures.add(new Measurement("heap in use", used / (1 << 20), "MiB", heap));
         figures.add(new Measurement("resident", monitor.usage().residentMib(), "MiB", ""));
         figures.add(new Measurement("/metrics", metrics.length() / 1e6, "MB", ""));
-        figures.add(calls(monitor, "first page of clusters", "/api/v1/clusters?limit=100"));
-        Clock clock = Clock.systemUTC();
-        figures.add(calls(
-                monitor,
-                "last day of a cluster",
-                "/api/v1/history?cluster=cluster-00007&limit=1000&from="
-                        + clock.instant().minus(Duration.ofDays(1))));
+        figures.add(calls(monitor, "first page of clusters", FIRST_PAGE));
+        String day = "/api/v1/clusters/cluster-00007/series?from="
+                + Clock.systemUTC().instant().minus(Duration.ofDays(1));
+        figures.add(calls(monitor, "last day of a cluster", day));
+        figures.add(new Measurement("that day's answer", monitor.get(day).length() / 1e3, "kB", ""));
         return figures;
+    }
+
+    private List<Measurement> catchUp(MonitorProcess monitor, PostgresServer history) {
+        NewestRow newest = new NewestRow(history);
+        long before = newest.heartbeatsStored();
+        long stopped = System.nanoTime();
+        history.stop(StopMode.FAST);
+        pass(away);
+        Measurement page = calls(monitor, "first page without the database", FIRST_PAGE);
+        history.start();
+        long back = System.nanoTime();
+        boolean caughtUp = false;
+        // at less than twice the rate of arrival there is no need to know how much less
+        for (Deadline enough = Deadline.in(Duration.ofSeconds(away).plus(LONGEST)); !caughtUp; pass(1)) {
+            if (enough.passed()) {
+                throw new FleetException("the history is still " + Math.round(newest.ageSeconds()) + " s behind");
+            }
+            caughtUp = newest.ageSeconds() <= FRESH_SECONDS;
+        }
+        long end = System.nanoTime();
+        double arrival = (newest.heartbeatsStored() - before) / ((end - stopped) / 1e9);
+        return List.of(
+                page,
+                new Measurement("heartbeats stored, with the outage", arrival, "a second", 3 * clusters + ""),
+                new Measurement("caught up after", (end - back) / 1e9, "s", ""),
+                new Measurement(
+                        "that is, to the rate of arrival", (double) (end - stopped) / (end - back), "times", "3"));
     }
 
     /// The slowest but one of a hundred, or of as many as there were in a while.

@@ -16,6 +16,9 @@ import io.pgbaton.monitor.history.table.SampleTable;
 import io.pgbaton.monitor.history.table.StoredUpTo;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.lang.management.MemoryMXBean;
+import java.lang.ref.Reference;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -29,7 +32,7 @@ import org.flywaydb.core.Flyway;
 import org.postgresql.PGConnection;
 
 /// How fast samples go into a real PostgreSQL, beside a bare COPY of the same rows into the same kind of table:
-/// `HistoryBench JDBC-URL [ROWS]`, for `./bench history`. Prints one line of JSON.
+/// `HistoryBench JDBC-URL [ROWS [SECONDS]]`, for `./bench copy`. Prints one line of JSON.
 ///
 /// The service's way is measured from the bytes as Kafka hands them over: JSON read, folded, copied and committed
 /// in batches as large as one poll. Use a database of its own: the schema `repmgr` in it is emptied.
@@ -49,9 +52,10 @@ public final class HistoryBench {
 
     public static void main(String[] arguments) throws SQLException, IOException {
         if (arguments.length == 0) {
-            throw new IllegalArgumentException("usage: HistoryBench JDBC-URL [ROWS]");
+            throw new IllegalArgumentException("usage: HistoryBench JDBC-URL [ROWS [SECONDS]]");
         }
         int rows = arguments.length > 1 ? Integer.parseInt(arguments[1]) : 500_000;
+        int seconds = arguments.length > 2 ? Integer.parseInt(arguments[2]) : 0;
         Flyway.configure()
                 .dataSource(arguments[0], null, null)
                 .locations("db/history")
@@ -61,25 +65,42 @@ public final class HistoryBench {
         try (Connection connection = DriverManager.getConnection(arguments[0])) {
             connection.setAutoCommit(false);
             HistoryBench bench = new HistoryBench(connection);
-            bench.makePartitions(rows);
-            bench.serviceWay(WARM_UP_ROWS);
+            bench.makePartition();
+            bench.serviceWay(new HeartbeatSampler(), 0, WARM_UP_ROWS);
             bench.bareCopy(WARM_UP_ROWS);
             double bare = rows / bench.bareCopy(rows);
-            double service = rows / bench.serviceWay(rows);
+            HeartbeatSampler fold = new HeartbeatSampler();
+            double service = rows / bench.serviceWay(fold, 0, rows);
+            long firstHeap = heapInUse();
+            long begin = System.nanoTime();
+            for (int written = rows; since(begin) < seconds; written += rows) {
+                bench.serviceWay(fold, written, rows);
+            }
             System.out.println(String.format(
                     Locale.ROOT,
-                    "{\"rows\":%d,\"bareCopyRowsPerSecond\":%.0f,\"historyRowsPerSecond\":%.0f,\"ratio\":%.2f}",
+                    "{\"rows\":%d,\"bareCopyRowsPerSecond\":%.0f,\"historyRowsPerSecond\":%.0f,\"ratio\":%.2f,"
+                            + "\"firstHeapBytes\":%d,\"lastHeapBytes\":%d}",
                     rows,
                     bare,
                     service,
-                    service / bare));
+                    service / bare,
+                    firstHeap,
+                    heapInUse()));
+            // what it remembers is what could grow
+            Reference.reachabilityFence(fold);
         }
     }
 
+    private static long heapInUse() {
+        MemoryMXBean memory = ManagementFactory.getMemoryMXBean();
+        memory.gc();
+        return memory.getHeapMemoryUsage().getUsed();
+    }
+
     /// One for all rows, as a large fleet has them: without an index by cluster.
-    private void makePartitions(int rows) throws SQLException {
+    private void makePartition() throws SQLException {
         execute("SELECT repmgr.add_partition('samples', '%s', '%s', '%s')"
-                .formatted(PARTITION, at(0), at(Math.max(rows, WARM_UP_ROWS)).plusSeconds(1)));
+                .formatted(PARTITION, at(0), at(Integer.MAX_VALUE)));
     }
 
     /// Seconds. One COPY of rows that were made before.
@@ -104,19 +125,18 @@ public final class HistoryBench {
     }
 
     /// Seconds. The bytes of a batch are made outside the measured time, as Kafka would have them.
-    private double serviceWay(int rows) throws SQLException {
+    private double serviceWay(HeartbeatSampler fold, int from, int rows) throws SQLException {
         execute("TRUNCATE repmgr.samples, repmgr.rollups_due, repmgr.positions");
-        HeartbeatSampler fold = new HeartbeatSampler();
         double seconds = 0;
-        for (int first = 0; first < rows; first += BATCH) {
-            int size = Math.min(BATCH, rows - first);
+        for (int first = from; first < from + rows; first += BATCH) {
+            int size = Math.min(BATCH, from + rows - first);
             List<byte[]> polled = new ArrayList<>(size);
             for (int i = first; i < first + size; i++) {
                 polled.add(JsonCodec.write(heartbeat(i)));
             }
             long begin = System.nanoTime();
             SampleTable.write(connection, samples(fold, polled, first));
-            StoredUpTo.Span.Step step = new StoredUpTo.Span.Step(first == 0 ? -1 : first, first + size);
+            StoredUpTo.Span.Step step = new StoredUpTo.Span.Step(first == from ? -1 : first, first + size);
             StoredUpTo.advance(connection, new StoredUpTo.Span("bench", Map.of(0, step)));
             connection.commit();
             seconds += since(begin);

@@ -79,7 +79,9 @@ public final class BenchSetup {
         for (Measurement figure : figures) {
             rows.add(List.of(
                     figure.what(),
-                    String.format(Locale.ROOT, "%,.1f %s", figure.value(), figure.unit()),
+                    // a ratio of 0.45 must not read as the 0.5 that is aimed at
+                    String.format(
+                            Locale.ROOT, figure.value() < 10 ? "%,.2f %s" : "%,.1f %s", figure.value(), figure.unit()),
                     figure.aim()));
         }
         show(figures, rows);
