@@ -52,7 +52,15 @@ final class StreamDocs {
         schema.put(DESCRIPTION, kind.meaning());
         Map<String, Object> subject =
                 ordered("properties", Map.of("kind", Map.of("const", kind.wireName())), "required", List.of("kind"));
-        schema.put("allOf", List.of(Map.of(REFERENCE, "event.json"), Map.of("properties", Map.of("subject", subject))));
+        Map<String, Object> facts = new LinkedHashMap<>();
+        EventFact.of(kind)
+                .forEach(fact -> facts.put(fact.wireName(), ordered("type", "string", DESCRIPTION, fact.meaning())));
+        Map<String, Object> outcome = Map.of("properties", Map.of("data", Map.of("properties", facts)));
+        schema.put(
+                "allOf",
+                List.of(
+                        Map.of(REFERENCE, "event.json"),
+                        Map.of("properties", ordered("subject", subject, "outcome", outcome))));
         return schema;
     }
 

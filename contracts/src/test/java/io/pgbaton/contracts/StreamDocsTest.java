@@ -98,8 +98,17 @@ class StreamDocsTest {
                         .allSatisfy(kind -> assertThat(EventKind.named(kind))
                                 .as("%s, which %s has", kind, release)
                                 .isPresent());
+                assertThat(facts())
+                        .as("the names in data that %s has", release)
+                        .containsAll(Files.readAllLines(release.resolve("facts")));
             }
         }
+    }
+
+    private static List<String> facts() {
+        return Stream.of(EventKind.values())
+                .flatMap(kind -> EventFact.of(kind).stream().map(fact -> kind.wireName() + " " + fact.wireName()))
+                .toList();
     }
 
     /// Or the comparison would say nothing.

@@ -1,6 +1,9 @@
 package io.pgbaton.simulation.transcript;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.pgbaton.contracts.ClusterEvent;
+import io.pgbaton.contracts.EventFact;
 import io.pgbaton.contracts.decision.Decision;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.simulation.SimulatedCluster;
@@ -76,6 +79,13 @@ final class Story {
     }
 
     private void tell(ClusterEvent event) {
+        assertThat(event.outcome().data().keySet())
+                .as(
+                        "the data of %s, beside what its schema names",
+                        event.subject().kind())
+                .isSubsetOf(EventFact.of(event.knownKind().orElseThrow()).stream()
+                        .map(EventFact::wireName)
+                        .toList());
         NodeId about = event.subject().node();
         String reason = event.outcome().data().get("reason");
         add(

@@ -1,0 +1,49 @@
+package io.pgbaton.architecture;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.pgbaton.contracts.EventFact;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/// The schemas promise names in an event's data. One that is changed where the event is made must not stay there.
+class EventFactsTest {
+
+    private static final Pattern NAME = Pattern.compile("\"(\\w+)\"");
+
+    @Test
+    void everyNameIsWrittenByAPart() throws IOException {
+        Set<String> written = new HashSet<>();
+        for (String module : Set.of(
+                "authority",
+                "cli",
+                "contracts",
+                "failover-service",
+                "monitor-service",
+                "node-agent",
+                "notifier-service",
+                "service-http")) {
+            try (Stream<Path> files = Files.walk(Path.of("..", module, "src", "main", "java"))) {
+                for (Path file : files.filter(EventFactsTest::isSource).toList()) {
+                    NAME.matcher(Files.readString(file)).results().forEach(name -> written.add(name.group(1)));
+                }
+            }
+        }
+
+        // those of a failover's phases are put together
+        assertThat(Stream.of(EventFact.values()).map(EventFact::wireName))
+                .allSatisfy(name -> assertThat(written.contains(name) || written.contains(name.replace("_ms", "")))
+                        .as(name)
+                        .isTrue());
+    }
+
+    private static boolean isSource(Path file) {
+        return Files.isRegularFile(file) && !file.endsWith("EventFact.java");
+    }
+}
