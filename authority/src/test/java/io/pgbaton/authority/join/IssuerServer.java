@@ -5,6 +5,7 @@ import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 import io.pgbaton.authority.NewFleet;
 import io.pgbaton.contracts.json.JsonCodec;
+import io.pgbaton.credentials.CredentialsFolder;
 import io.pgbaton.credentials.LiveCredentials;
 import io.pgbaton.credentials.renewal.JoinRequest;
 import io.pgbaton.credentials.renewal.RenewalRequest;
@@ -21,10 +22,14 @@ final class IssuerServer implements AutoCloseable {
     private final CredentialsIssuer issuer;
 
     IssuerServer(NewFleet fleet) throws IOException {
+        this(fleet, fleet.part(NewFleet.FAILOVER));
+    }
+
+    /// With the certificate in `shown` instead.
+    IssuerServer(NewFleet fleet, CredentialsFolder shown) throws IOException {
         issuer = new CredentialsIssuer(fleet.folder.authority(), fleet);
         server = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        server.setHttpsConfigurator(
-                new HttpsConfigurator(new LiveCredentials(fleet.part(NewFleet.FAILOVER)).context()));
+        server.setHttpsConfigurator(new HttpsConfigurator(new LiveCredentials(shown).context()));
         server.createContext("/api/v1/credentials/", this::answer);
         server.start();
         Files.writeString(fleet.folder.authority().issuer(), url() + "\n");

@@ -10,7 +10,6 @@ import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
-import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
@@ -18,8 +17,6 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManager;
 
 /// Gets from the failover service what the folder of this part should hold now.
 public record CredentialsFetch(LiveCredentials credentials, InstantSource clock) {
@@ -52,23 +49,12 @@ public record CredentialsFetch(LiveCredentials credentials, InstantSource clock)
                 .map(pair -> SigningRequest.of(pair.keys(), List.of()))
                 .toList();
         String issuer = Files.readString(folder.issuer());
-        return switch (new IssuerClient(issuer, withoutCertificate())
+        return switch (new IssuerClient(issuer, credentials.trustManager())
                 .renew(RenewalRequest.of(now.tls(), clock.millis(), requests))) {
             case IssuerClient.Answered(IssuedCredentials issued) -> take(folder, now, pairs, issued);
             case IssuerClient.Refused(String why) -> Optional.of("the failover service refuses: " + why);
             case IssuerClient.Away(String why) -> Optional.of("the failover service does not answer: " + why);
         };
-    }
-
-    /// The question proves itself. Over a connection with a certificate that ended nobody would say why it is refused.
-    private SSLContext withoutCertificate() {
-        try {
-            SSLContext context = SSLContext.getInstance("TLS");
-            context.init(null, new TrustManager[] {credentials.trustManager()}, null);
-            return context;
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("TLS is part of every Java", e);
-        }
     }
 
     private static List<NewPair> newPairs(CredentialsFolder folder) {

@@ -6,6 +6,7 @@ import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.security.PrivateKey;
+import java.security.PublicKey;
 import java.security.spec.ECGenParameterSpec;
 import java.util.Objects;
 
@@ -38,5 +39,10 @@ public final class FreshKeys {
     public static byte[] written(PrivateKey key) {
         byte[] encoded = Objects.requireNonNull(key.getEncoded(), "a new key can be written");
         return PemFile.written("PRIVATE KEY", encoded).getBytes(StandardCharsets.US_ASCII);
+    }
+
+    /// Whether it is of the kind that [#forDecisions] makes. Such a key signs records, and proves nothing else.
+    public static boolean isForDecisions(PublicKey key) {
+        return key.getAlgorithm().startsWith("Ed");
     }
 }

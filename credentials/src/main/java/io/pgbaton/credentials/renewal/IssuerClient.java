@@ -1,20 +1,32 @@
 package io.pgbaton.credentials.renewal;
 
 import io.pgbaton.contracts.json.JsonCodec;
+import io.pgbaton.credentials.Identity;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.HttpURLConnection;
+import java.net.Socket;
 import java.net.URI;
+import java.security.GeneralSecurityException;
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLSocketFactory;
+import javax.net.ssl.TrustManager;
+import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
-/// Asks the failover service, at the first of its addresses that answers.
-record IssuerClient(String addresses, SSLContext tls) {
+/// Asks the failover service, at the first of its addresses that answers. `trust` says whose certificates
+/// count. It shows none itself: the question proves who asks, and over a connection with a certificate that ended
+/// nobody would say why it is refused.
+record IssuerClient(String addresses, X509ExtendedTrustManager trust) {
 
     private static final Duration TO_CONNECT = Duration.ofSeconds(3);
     private static final Duration TO_ANSWER = Duration.ofSeconds(10);
@@ -32,7 +44,7 @@ record IssuerClient(String addresses, SSLContext tls) {
 
     private record Refusal(String error) {}
 
-    Reply trust() {
+    Reply authorities() {
         return ask("/api/v1/credentials/trust", null);
     }
 
@@ -77,7 +89,7 @@ record IssuerClient(String addresses, SSLContext tls) {
         http.setReadTimeout((int) TO_ANSWER.toMillis());
         http.setInstanceFollowRedirects(false);
         if (http instanceof HttpsURLConnection https) {
-            https.setSSLSocketFactory(tls.getSocketFactory());
+            https.setSSLSocketFactory(sockets(sent == null ? trust : new FailoverOnly(trust)));
         }
         try {
             if (sent != null) {
@@ -108,5 +120,79 @@ record IssuerClient(String addresses, SSLContext tls) {
                 ? refusal.error()
                 : "HTTP status " + status + " of something else than a failover service of this version";
         return status / 100 == 4 ? new Refused(why) : new Away(why);
+    }
+
+    private static SSLSocketFactory sockets(X509ExtendedTrustManager trust) {
+        try {
+            SSLContext context = SSLContext.getInstance("TLS");
+            context.init(null, new TrustManager[] {trust}, null);
+            return context.getSocketFactory();
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("TLS is part of every Java", e);
+        }
+    }
+
+    /// Who answers here is told join tokens, and says whom to trust. The name of the host does not do: monitor and
+    /// notifier have the same one in their certificates.
+    private static final class FailoverOnly extends X509ExtendedTrustManager {
+
+        private final X509ExtendedTrustManager fleet;
+
+        FailoverOnly(X509ExtendedTrustManager fleet) {
+            this.fleet = fleet;
+        }
+
+        private static void requireFailover(X509Certificate shown) throws CertificateException {
+            Optional<Identity> who = Identity.of(shown);
+            if (!(who.orElse(null) instanceof Identity.Service service)
+                    || service.kind() != Identity.Kind.FAILOVER
+                    || FreshKeys.isForDecisions(shown.getPublicKey())) {
+                throw new CertificateException("the certificate there is of "
+                        + who.map(Identity::uri).orElse("no part of a fleet")
+                        + ", and not the tls.crt of a failover service");
+            }
+        }
+
+        @Override
+        public void checkServerTrusted(X509Certificate[] chain, String type) throws CertificateException {
+            fleet.checkServerTrusted(chain, type);
+            requireFailover(chain[0]);
+        }
+
+        @Override
+        public void checkServerTrusted(X509Certificate[] chain, String type, @Nullable Socket socket)
+                throws CertificateException {
+            fleet.checkServerTrusted(chain, type, socket);
+            requireFailover(chain[0]);
+        }
+
+        @Override
+        public void checkServerTrusted(X509Certificate[] chain, String type, @Nullable SSLEngine engine)
+                throws CertificateException {
+            fleet.checkServerTrusted(chain, type, engine);
+            requireFailover(chain[0]);
+        }
+
+        @Override
+        public void checkClientTrusted(X509Certificate[] chain, String type) throws CertificateException {
+            throw new CertificateException("this is for clients");
+        }
+
+        @Override
+        public void checkClientTrusted(X509Certificate[] chain, String type, @Nullable Socket socket)
+                throws CertificateException {
+            checkClientTrusted(chain, type);
+        }
+
+        @Override
+        public void checkClientTrusted(X509Certificate[] chain, String type, @Nullable SSLEngine engine)
+                throws CertificateException {
+            checkClientTrusted(chain, type);
+        }
+
+        @Override
+        public X509Certificate[] getAcceptedIssuers() {
+            return fleet.getAcceptedIssuers();
+        }
     }
 }

@@ -10,22 +10,19 @@ import io.pgbaton.credentials.PrivateFile;
 import io.pgbaton.credentials.TrustedAuthorities;
 import java.io.IOException;
 import java.net.Socket;
-import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
-import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
 /// How a host gets a node's first credentials with a [JoinToken]. It knows nobody yet: so it asks who the
 /// fleet's authority is, believes the answer only when the token has its SHA-256, and then speaks to none but
-/// who has a certificate of it.
+/// who has a failover service's certificate of it.
 public record NodeEnrolment(JoinToken token) {
 
     public sealed interface Outcome {}
@@ -40,7 +37,7 @@ public record NodeEnrolment(JoinToken token) {
 
     /// Writes a whole `folder`. `hosts` are the names and addresses by which others reach the node.
     public Outcome join(Optional<Place> place, List<String> hosts, CredentialsFolder folder) {
-        return switch (new IssuerClient(token.issuer(), context(new AnybodyForNow())).trust()) {
+        return switch (new IssuerClient(token.issuer(), new AnybodyForNow()).authorities()) {
             case IssuerClient.Answered(IssuedCredentials told) -> join(told, place, hosts, folder);
             case IssuerClient.Refused(String why) -> new NotEnrolled(why, false);
             case IssuerClient.Away(String why) -> new NotEnrolled("the failover service does not answer: " + why, true);
@@ -58,7 +55,7 @@ public record NodeEnrolment(JoinToken token) {
                                 + " is not the failover service that the token is from: it has another authority",
                         false);
             }
-            SSLContext tls = context(new TrustedAuthorities(List.of(authority.get()), List.of()).trustManager());
+            X509ExtendedTrustManager trust = new TrustedAuthorities(List.of(authority.get()), List.of()).trustManager();
             KeyPair pair = FreshKeys.forTls();
             JoinRequest request = new JoinRequest(
                     token.id(),
@@ -66,7 +63,7 @@ public record NodeEnrolment(JoinToken token) {
                     place.map(Place::cluster).orElse(null),
                     place.map(Place::node).orElse(null),
                     SigningRequest.of(pair, hosts));
-            return switch (new IssuerClient(token.issuer(), tls).join(request)) {
+            return switch (new IssuerClient(token.issuer(), trust).join(request)) {
                 case IssuerClient.Answered(IssuedCredentials issued) -> write(issued, pair, folder);
                 case IssuerClient.Refused(String why) -> new NotEnrolled(why, false);
                 case IssuerClient.Away(String why) ->
@@ -91,16 +88,6 @@ public record NodeEnrolment(JoinToken token) {
         folder.tls().replace(FreshKeys.written(pair.getPrivate()), PemFile.written(certificates.getFirst()));
         return new Enrolled(
                 identity.get(), certificates.getFirst().getNotAfter().toInstant());
-    }
-
-    private static SSLContext context(X509ExtendedTrustManager trust) {
-        try {
-            SSLContext context = SSLContext.getInstance("TLS");
-            context.init(null, new TrustManager[] {trust}, null);
-            return context;
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("TLS is part of every Java", e);
-        }
     }
 
     /// Only to ask for what the token can tell right from wrong. No secret goes over such a connection.

@@ -1,0 +1,68 @@
+package io.pgbaton.authority.join;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.pgbaton.authority.Authority;
+import io.pgbaton.authority.NewFleet;
+import io.pgbaton.contracts.id.NodeId;
+import io.pgbaton.credentials.CredentialsFolder;
+import io.pgbaton.credentials.Identity;
+import io.pgbaton.credentials.LiveCredentials;
+import io.pgbaton.credentials.PemFile;
+import io.pgbaton.credentials.renewal.CredentialsFetch;
+import io.pgbaton.credentials.renewal.JoinToken;
+import io.pgbaton.credentials.renewal.NodeEnrolment;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Parts of the fleet that have less to say than the failover service, and would like to have more.
+class FalseIssuerTest {
+
+    @TempDir
+    private Path temporary;
+
+    private NewFleet fleet;
+
+    @BeforeEach
+    void create() throws Exception {
+        fleet = new NewFleet(temporary.resolve("fleet"));
+    }
+
+    /// Its certificate is of the same host.
+    private IssuerServer notifierOnThePort() throws IOException {
+        return new IssuerServer(fleet, fleet.part(new Identity.Service("prod", Identity.Kind.NOTIFIER, "s1")));
+    }
+
+    @Test
+    void aNotifierOnTheIssuersPortIsToldNoJoinToken() throws IOException {
+        try (IssuerServer _ = notifierOnThePort()) {
+            JoinTokens tokens = new JoinTokens(fleet.folder.authority(), fleet);
+            JoinToken token = tokens.create(NewFleet.ORDERS, new NodeId(1), List.of(), JoinTokens.USUAL_LIFE);
+
+            assertThat(new NodeEnrolment(token)
+                            .join(Optional.empty(), List.of("db1"), new CredentialsFolder(temporary.resolve("host"))))
+                    .asString()
+                    .contains("the certificate there is of pgbaton://prod/service/notifier/s1");
+            assertThat(tokens.open()).as("it never saw the secret").hasSize(1);
+        }
+    }
+
+    @Test
+    void aNotifierOnTheIssuersPortTellsNobodyWhomToTrust() throws IOException {
+        try (IssuerServer _ = notifierOnThePort()) {
+            CredentialsFolder node = fleet.part(NewFleet.node(1));
+            Authority.createNext(fleet.folder.authority(), fleet);
+
+            assertThat(new CredentialsFetch(new LiveCredentials(node), fleet).run(false))
+                    .get()
+                    .asString()
+                    .contains("not the tls.crt of a failover service");
+            assertThat(PemFile.certificates(node.authorities())).hasSize(1);
+        }
+    }
+}
