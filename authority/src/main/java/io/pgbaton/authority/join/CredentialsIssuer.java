@@ -11,6 +11,7 @@ import io.pgbaton.credentials.Identity;
 import io.pgbaton.credentials.PemFile;
 import io.pgbaton.credentials.TrustedAuthorities;
 import io.pgbaton.credentials.renewal.CertificateHosts;
+import io.pgbaton.credentials.renewal.FreshKeys;
 import io.pgbaton.credentials.renewal.IssuedCredentials;
 import io.pgbaton.credentials.renewal.JoinRequest;
 import io.pgbaton.credentials.renewal.RenewalRequest;
@@ -149,6 +150,9 @@ public record CredentialsIssuer(AuthorityFolder folder, InstantSource clock) {
                 return new Refused("the question is not signed by the key of "
                         + identity.get().uri());
             }
+            if (FreshKeys.isForDecisions(own.getPublicKey())) {
+                return new Refused("a decision key renews nothing: the question has to be signed by tls.key");
+            }
             Duration apart =
                     Duration.between(Instant.ofEpochMilli(request.at()), now).abs();
             if (apart.compareTo(QUESTION_COUNTS) > 0) {
@@ -186,7 +190,7 @@ public record CredentialsIssuer(AuthorityFolder folder, InstantSource clock) {
         List<X509Certificate> issued = new ArrayList<>();
         for (byte[] der : request.requests()) {
             ReceivedRequest received = ReceivedRequest.parse(der);
-            boolean tls = !received.key().getAlgorithm().startsWith("Ed");
+            boolean tls = !FreshKeys.isForDecisions(received.key());
             issued.add(authority.issue(
                     identity,
                     received.key(),

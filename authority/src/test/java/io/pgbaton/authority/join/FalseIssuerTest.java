@@ -5,13 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.pgbaton.authority.Authority;
 import io.pgbaton.authority.NewFleet;
 import io.pgbaton.contracts.id.NodeId;
+import io.pgbaton.credentials.Credentials;
 import io.pgbaton.credentials.CredentialsFolder;
 import io.pgbaton.credentials.Identity;
 import io.pgbaton.credentials.LiveCredentials;
 import io.pgbaton.credentials.PemFile;
 import io.pgbaton.credentials.renewal.CredentialsFetch;
+import io.pgbaton.credentials.renewal.FreshKeys;
 import io.pgbaton.credentials.renewal.JoinToken;
 import io.pgbaton.credentials.renewal.NodeEnrolment;
+import io.pgbaton.credentials.renewal.RenewalRequest;
+import io.pgbaton.credentials.renewal.SigningRequest;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -64,5 +68,20 @@ class FalseIssuerTest {
                     .contains("not the tls.crt of a failover service");
             assertThat(PemFile.certificates(node.authorities())).hasSize(1);
         }
+    }
+
+    @Test
+    void aDecisionKeyGetsNeitherCertificatesNorTheKeysOfHeartbeats() {
+        Credentials stolen = Credentials.read(fleet.part(NewFleet.FAILOVER));
+        CredentialsIssuer issuer = new CredentialsIssuer(fleet.folder.authority(), fleet);
+        List<byte[]> wanted = List.of(SigningRequest.of(FreshKeys.forTls(), List.of()));
+
+        for (List<byte[]> requests : List.of(wanted, List.<byte[]>of())) {
+            assertThat(issuer.renew(RenewalRequest.of(stolen.records(), fleet.millis(), requests)))
+                    .asString()
+                    .contains("a decision key renews nothing");
+        }
+        assertThat(issuer.renew(RenewalRequest.of(stolen.tls(), fleet.millis(), wanted)))
+                .isInstanceOf(CredentialsIssuer.Issued.class);
     }
 }
