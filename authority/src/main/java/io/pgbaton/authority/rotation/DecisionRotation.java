@@ -1,10 +1,13 @@
 package io.pgbaton.authority.rotation;
 
 import io.pgbaton.authority.Authority;
+import io.pgbaton.authority.IssuedCertificates;
 import io.pgbaton.authority.NewCredentials;
 import io.pgbaton.authority.SecurityFolder;
 import io.pgbaton.credentials.CredentialsFolder;
+import io.pgbaton.credentials.Identity;
 import io.pgbaton.credentials.PemFile;
+import io.pgbaton.credentials.renewal.FreshKeys;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Files;
@@ -13,9 +16,11 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 
 /// Replaces the keys with which the failover services on this host sign decisions. The next one is made ahead,
 /// and whoever trusts the authority believes it at once: so it can be used although the authority is out of
@@ -94,7 +99,7 @@ public record DecisionRotation(SecurityFolder fleet, InstantSource clock) implem
                     + ": `pgbaton security rotate decisions use` ends what was interrupted");
         }
         List<CredentialsFolder> all =
-                deciding().stream().filter(part -> Files.exists(former(part))).toList();
+                deciding().stream().filter(part -> !older(part).isEmpty()).toList();
         return all.isEmpty()
                 ? new RotationStep.Done("no older decision key counts")
                 : new RotationStep.Due(
@@ -103,19 +108,48 @@ public record DecisionRotation(SecurityFolder fleet, InstantSource clock) implem
                             Authority authority = Authority.open(fleet.authority(), clock);
                             awaitTheNewKey(all);
                             for (CredentialsFolder part : all) {
-                                authority.revoke(serials(former(part)));
-                                Files.delete(former(part));
+                                authority.revoke(older(part));
+                                Files.deleteIfExists(former(part));
                             }
                             fleet.tellParts();
                         }));
+    }
+
+    /// What [#use] has replaced, and what renewals have: that counts until its end, and a thief may have had it for
+    /// months.
+    private List<BigInteger> older(CredentialsFolder part) {
+        List<BigInteger> older = new ArrayList<>(Files.exists(former(part)) ? serials(former(part)) : List.of());
+        if (Files.isDirectory(fleet.authority().issued())) {
+            X509Certificate present =
+                    PemFile.certificates(part.decisions().certificate()).getFirst();
+            List<BigInteger> next = hasNext(part) ? serials(part.nextDecisions().certificate()) : List.of();
+            Identity.of(present).stream()
+                    .flatMap(own -> new IssuedCertificates(fleet.authority()).notRevoked(own).stream())
+                    .filter(one -> FreshKeys.isForDecisions(one.getPublicKey()))
+                    // a later one is on its way here, by a renewal
+                    .filter(one -> one.getNotBefore()
+                            .toInstant()
+                            .isBefore(present.getNotBefore().toInstant()))
+                    .map(X509Certificate::getSerialNumber)
+                    .filter(serial -> !next.contains(serial))
+                    .forEach(older::add);
+        }
+        return older;
+    }
+
+    private static Instant replacedAt(CredentialsFolder part) {
+        return Stream.of(former(part), part.decisions().certificate())
+                .filter(Files::exists)
+                .map(KeyRotation::writtenAt)
+                .max(Instant::compareTo)
+                .orElseThrow();
     }
 
     /// Nothing that a service still signed with its old key may be lost.
     private static void awaitTheNewKey(List<CredentialsFolder> parts) {
         Instant now = Instant.now();
         Duration left = parts.stream()
-                .map(part -> Duration.between(
-                        now, KeyRotation.writtenAt(former(part)).plus(NOTICED)))
+                .map(part -> Duration.between(now, replacedAt(part).plus(NOTICED)))
                 .max(Duration::compareTo)
                 .filter(wait -> wait.compareTo(NOTICED) <= 0)
                 .orElse(NOTICED);

@@ -245,6 +245,28 @@ class KeyRotationTest {
         assertThat(rotation.prepare()).as("the next one").isInstanceOf(RotationStep.Due.class);
     }
 
+    @Test
+    void decisionKeysThatARenewalReplacedEndWithTheOthers() throws IOException {
+        DecisionRotation rotation = new DecisionRotation(fleet.folder, fleet);
+        CredentialsFolder stolen = copyOf(fleet.folder.part(NewFleet.FAILOVER));
+        fleet.later(Duration.ofMinutes(1));
+        CredentialsFolder renewed = fleet.part(NewFleet.FAILOVER);
+
+        due(rotation.use(), service);
+        due(rotation.finish(), agent);
+
+        assertThat(List.of(stolen.decisions(), stolen.nextDecisions())).allMatch(this::isRevoked);
+        assertThat(List.of(renewed.decisions(), renewed.tls(), stolen.tls())).noneMatch(this::isRevoked);
+        assertThat(rotation.finish()).isInstanceOf(RotationStep.Done.class);
+    }
+
+    private boolean isRevoked(CredentialsFolder.KeyFiles pair) {
+        return agent.credentials()
+                .current()
+                .trusted()
+                .isRevoked(PemFile.certificates(pair.certificate()).getFirst());
+    }
+
     /// Otherwise the key that signs would be revoked, and nobody would hear a decision any more.
     @Test
     void aDecisionKeyThatIsStillInUseIsNotEnded() throws IOException {
