@@ -73,10 +73,14 @@ public record IssuedCertificates(AuthorityFolder folder) {
         return serial.toString(16);
     }
 
-    /// Removes those that ended a while ago: nobody has to revoke them.
+    /// Removes those that ended a while ago: nobody has to revoke them. A node's stay until they are revoked: the
+    /// keys of heartbeats that go with them know no end, and are ended by the serial number alone.
     public void forgetEnded(Instant now) {
+        Set<BigInteger> revoked = revoked();
         for (X509Certificate one : all()) {
-            if (now.isAfter(one.getNotAfter().toInstant().plus(KEPT))) {
+            boolean stillHeard =
+                    Identity.of(one).orElse(null) instanceof Identity.Node && !revoked.contains(one.getSerialNumber());
+            if (!stillHeard && now.isAfter(one.getNotAfter().toInstant().plus(KEPT))) {
                 try {
                     Files.deleteIfExists(folder.issued().resolve(hex(one.getSerialNumber()) + ".crt"));
                 } catch (IOException e) {

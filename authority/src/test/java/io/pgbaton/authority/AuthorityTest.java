@@ -248,12 +248,27 @@ class AuthorityTest {
 
     @Test
     void whatEndedLongAgoIsForgotten() {
-        fleet.part(NewFleet.node(1));
+        fleet.part(new Identity.Service("prod", Identity.Kind.MONITOR, "s1"));
         IssuedCertificates issued = new IssuedCertificates(fleet.folder.authority());
 
         issued.forgetEnded(Instant.now().plus(Duration.ofDays(489)));
         assertThat(issued.all()).hasSize(1);
         issued.forgetEnded(Instant.now().plus(Duration.ofDays(491)));
+        assertThat(issued.all()).isEmpty();
+    }
+
+    /// Its heartbeats would count for ever, and nobody could say any more which number to revoke.
+    @Test
+    void aNodesCertificateIsForgottenOnlyWhenItIsRevoked() {
+        fleet.part(NewFleet.node(1));
+        IssuedCertificates issued = new IssuedCertificates(fleet.folder.authority());
+        Instant yearsLater = Instant.now().plus(Duration.ofDays(2000));
+
+        issued.forgetEnded(yearsLater);
+        assertThat(issued.notRevoked(NewFleet.node(1))).hasSize(1);
+
+        fleet.authority().revoke(List.of(issued.all().getFirst().getSerialNumber()));
+        issued.forgetEnded(yearsLater);
         assertThat(issued.all()).isEmpty();
     }
 }
