@@ -257,4 +257,27 @@ class SigningTest {
                 .isFalse();
         assertThat(refused.getLast().details()).doesNotContain("\n").doesNotContain("\u001b");
     }
+
+    @Test
+    void whatTheAuthorityDoesIsToldByTheFailoverServiceAlone() {
+        RecordVerifier reader = verifier(node(2));
+        RecordSigner failover = signer(service(Identity.Kind.FAILOVER));
+        RecordSigner agent = signer(node(1));
+        List<RecordSigner> others =
+                List.of(signer(service(Identity.Kind.MONITOR)), signer(service(Identity.Kind.NOTIFIER)));
+
+        for (String kind : List.of("node_enrolled", "credentials_revoked", "key_rotated")) {
+            assertThat(reader.accepts(signed(failover, Topic.EVENTS, event(kind)))).isTrue();
+            assertThat(reader.accepts(signed(agent, Topic.EVENTS, event(kind)))).isFalse();
+            assertThat(others).noneMatch(other -> reader.accepts(signed(other, Topic.EVENTS, event(kind))));
+            assertRefused(Reason.NOT_ENTITLED);
+        }
+        for (String kind : List.of("access_granted", "access_denied", "signature_refused", "config_insecure")) {
+            assertThat(others).allMatch(other -> reader.accepts(signed(other, Topic.EVENTS, event(kind))));
+        }
+    }
+
+    private static String event(String kind) {
+        return "{\"cluster\":\"orders\",\"subject\":{\"kind\":\"" + kind + "\",\"node\":1}}";
+    }
 }

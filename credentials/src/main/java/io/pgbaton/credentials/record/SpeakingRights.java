@@ -37,12 +37,12 @@ public final class SpeakingRights {
             EventKind.CHILD_NODE_NEW_CONNECT,
             EventKind.ACCESS_DENIED,
             EventKind.SIGNATURE_REFUSED,
-            EventKind.KEY_ROTATED,
             EventKind.CONFIG_INSECURE);
 
-    /// What each service may tell of itself.
-    private static final Set<String> AUDITED =
-            names(Stream.of(EventKind.values()).filter(EventKind::isAudited).toArray(EventKind[]::new));
+    /// What each service may tell of itself. Who was enrolled or revoked, and which key replaced, the failover
+    /// service tells, for the authority.
+    private static final Set<String> OF_SERVICES = names(
+            EventKind.ACCESS_GRANTED, EventKind.ACCESS_DENIED, EventKind.SIGNATURE_REFUSED, EventKind.CONFIG_INSECURE);
     private static final Set<String> OF_MONITOR =
             names(EventKind.CLUSTER_CLEANUP, EventKind.FINDING_OPENED, EventKind.FINDING_RESOLVED);
     private static final Set<String> OF_NOTIFIER = names(EventKind.DELIVERY_EXHAUSTED, EventKind.INCIDENT_ACKNOWLEDGED);
@@ -62,13 +62,13 @@ public final class SpeakingRights {
             case Identity.Service service ->
                 switch (service.kind()) {
                     case FAILOVER -> isDeciding(topic, record);
-                    case MONITOR -> topic == Topic.EVENTS && (tells(AUDITED, record) || tells(OF_MONITOR, record));
+                    case MONITOR -> topic == Topic.EVENTS && (tells(OF_SERVICES, record) || tells(OF_MONITOR, record));
                     case NOTIFIER ->
                         topic == Topic.DEAD_LETTERS
                                 // who takes an incident on may do so for the failover, too
                                 || (topic == Topic.REQUESTS && record.type().equals("acknowledge"))
                                 || (topic == Topic.EVENTS
-                                        && (tells(AUDITED, record)
+                                        && (tells(OF_SERVICES, record)
                                                 // names the request that the undelivered event was about
                                                 || OF_NOTIFIER.contains(record.type())));
                 };
