@@ -169,3 +169,29 @@ tests:
             exp_annotations:
               summary: 'Notifications were given up: GET /api/v1/deliveries of the notifier has them'
       - {eval_time: 19m, alertname: PgbatonNotificationsLost}
+
+  - name: who is turned away is told
+    interval: 1m
+    input_series:
+      - {series: 'pgbaton_signatures_refused_total{instance="f1",topic="pgbaton.decisions",reason="forged"}', values: '0 0 1x20'}
+      - {series: 'pgbaton_signatures_refused_total{instance="n1",topic="pgbaton.decisions",reason="forged"}', values: '0 0 1x20'}
+      - {series: 'pgbaton_signatures_refused_total{instance="f1",topic="pgbaton.events",reason="forged"}', values: '0x22'}
+      - {series: 'pgbaton_logins_refused_total{instance="m1"}', values: '0 1 2 3 3 3 3+10x3 33x15'}
+    alert_rule_test:
+      - {eval_time: 1m, alertname: PgbatonSignaturesRefused}
+      - eval_time: 5m
+        alertname: PgbatonSignaturesRefused
+        exp_alerts:
+          - exp_labels: {severity: warning, topic: pgbaton.decisions, reason: forged}
+            exp_annotations:
+              summary: 'Records on pgbaton.decisions are forged'
+              description: 'pgbaton service status names the last one; docs/kafka.md says what to look for'
+      - {eval_time: 15m, alertname: PgbatonSignaturesRefused}
+      - {eval_time: 5m, alertname: PgbatonLoginsRefused}
+      - eval_time: 10m
+        alertname: PgbatonLoginsRefused
+        exp_alerts:
+          - exp_labels: {severity: warning}
+            exp_annotations:
+              summary: 'Logins are refused again and again: pgbaton audit show says from where'
+      - {eval_time: 22m, alertname: PgbatonLoginsRefused}

@@ -102,6 +102,21 @@ groups:
         annotations:
           summary: 'Somebody writes to {{ $labels.topic }} what is no record of pgbaton'
 
+      # each reader counts the same record
+      - alert: PgbatonSignaturesRefused
+        expr: max by (topic, reason) (increase(pgbaton_signatures_refused_total[10m])) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: 'Records on {{ $labels.topic }} are {{ $labels.reason }}'
+          description: 'pgbaton service status names the last one; docs/kafka.md says what to look for'
+
+      # a few are somebody's token that has ended
+      - alert: PgbatonLoginsRefused
+        expr: sum(increase(pgbaton_logins_refused_total[10m])) > 20
+        labels: {severity: warning}
+        annotations:
+          summary: 'Logins are refused again and again: pgbaton audit show says from where'
+
       - alert: PgbatonNotificationsLost
         expr: sum(increase(pgbaton_notifier_dead_letters_total[15m])) > 0
         labels: {severity: warning}
