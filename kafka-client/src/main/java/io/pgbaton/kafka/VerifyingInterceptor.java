@@ -15,6 +15,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.record.TimestampType;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -53,7 +54,9 @@ public final class VerifyingInterceptor implements ConsumerInterceptor<byte[], b
     /// Kafka's client would hand on all that was read, unseen, after an exception here.
     private static boolean accepts(RecordVerifier judge, ConsumerRecord<byte[], byte[]> record) {
         try {
-            return judge.accepts(signed(record));
+            return record.timestampType() == TimestampType.LOG_APPEND_TIME
+                    ? judge.accepts(signed(record))
+                    : judge.acceptsSelfDated(signed(record));
         } catch (RuntimeException e) {
             LOG.error("dropped a record on {} that could not be judged", record.topic(), e);
             return false;

@@ -25,6 +25,13 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.ConsumerRecords;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.header.internals.RecordHeaders;
+import org.apache.kafka.common.record.TimestampType;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -176,6 +183,56 @@ class SigningTest {
         }
     }
 
+    @Test
+    void whoIsRevokedDoesNotSayHimselfThatItWasBefore() {
+        LiveCredentials agent = node(1);
+        RecordSigner signer = signer(agent);
+        Instant before = Instant.now().minusSeconds(5);
+        SignedRecord heartbeat = takenAt(signed(signer, Topic.HEARTBEATS, HEARTBEAT), before);
+        SignedRecord event = takenAt(signed(signer, Topic.EVENTS, event("server_down")), before);
+        SignedRecord claim = takenAt(signed(signer, Topic.DECISIONS, CLAIM), before);
+        LiveCredentials unaware = service(Identity.Kind.FAILOVER);
+        authority.revoke(List.of(agent.current().tls().certificate().getSerialNumber()));
+        LiveCredentials reader = service(Identity.Kind.MONITOR);
+
+        for (SignedRecord each : List.of(heartbeat, event)) {
+            assertThat(isRead(unaware, each, TimestampType.CREATE_TIME))
+                    .as("in good standing")
+                    .isTrue();
+            assertThat(isRead(reader, each, TimestampType.LOG_APPEND_TIME)).isTrue();
+            assertThat(isRead(reader, each, TimestampType.CREATE_TIME)).isFalse();
+        }
+        assertThat(isRead(reader, claim, TimestampType.CREATE_TIME))
+                .as("leases rest on what stands in the log of decisions")
+                .isTrue();
+    }
+
+    private static boolean isRead(LiveCredentials reader, SignedRecord record, TimestampType dated) {
+        RecordHeaders headers = new RecordHeaders();
+        headers.add(RecordSigner.HEADER, record.signature());
+        ConsumerRecord<byte[], byte[]> found = new ConsumerRecord<>(
+                record.topic(),
+                0,
+                0,
+                record.appended().toEpochMilli(),
+                dated,
+                0,
+                0,
+                record.key(),
+                record.value(),
+                headers,
+                Optional.empty());
+        SignedRecords records = SignedRecords.of(reader, SignatureRules.all(SignatureRules.Mode.REQUIRE));
+        try (VerifyingInterceptor interceptor = new VerifyingInterceptor()) {
+            interceptor.configure(ClientSettings.consumer(
+                    new BusAddress("127.0.0.1:1", BusSecurity.NONE, Optional.of(records)), "test"));
+            return !interceptor
+                    .onConsume(new ConsumerRecords<>(
+                            Map.of(new TopicPartition(record.topic(), 0), List.of(found)), Map.of()))
+                    .isEmpty();
+        }
+    }
+
     private static SignedRecord takenAt(SignedRecord record, Instant appended) {
         return new SignedRecord(
                 record.topic(),
@@ -267,7 +324,8 @@ class SigningTest {
                 List.of(signer(service(Identity.Kind.MONITOR)), signer(service(Identity.Kind.NOTIFIER)));
 
         for (String kind : List.of("node_enrolled", "credentials_revoked", "key_rotated")) {
-            assertThat(reader.accepts(signed(failover, Topic.EVENTS, event(kind)))).isTrue();
+            assertThat(reader.accepts(signed(failover, Topic.EVENTS, event(kind))))
+                    .isTrue();
             assertThat(reader.accepts(signed(agent, Topic.EVENTS, event(kind)))).isFalse();
             assertThat(others).noneMatch(other -> reader.accepts(signed(other, Topic.EVENTS, event(kind))));
             assertRefused(Reason.NOT_ENTITLED);

@@ -11,6 +11,7 @@ import io.pgbaton.credentials.record.RefusedRecord.Reason;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.PublicKey;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +35,7 @@ public final class RecordVerifier {
     private final SignatureRules rules;
     private final RefusedRecord.Listener listener;
     private final KnownSigners signers = new KnownSigners();
+    private final BusClock clock;
     private final ReplayWatch replays;
     private final KeyedHash hash = new KeyedHash();
 
@@ -42,17 +44,33 @@ public final class RecordVerifier {
         this.credentials = credentials;
         this.rules = rules;
         this.listener = listener;
+        this.clock = clock;
         this.replays = new ReplayWatch(clock);
     }
 
     /// Whether a reader may see it. What is wrong with it is told to the listener either way.
     public boolean accepts(SignedRecord record) {
+        return accepts(record, record.appended());
+    }
+
+    /// The same for one whose time is its writer's word, since the topic is set wrongly: who was revoked would say
+    /// that it was before. So its signer has to count now. Not so for decisions and views, which stay in force when
+    /// their key is replaced: without them no lease would be held.
+    public boolean acceptsSelfDated(SignedRecord record) {
+        Topic topic = TOPICS.get(record.topic());
+        Instant now = Instant.ofEpochMilli(clock.millis(record.topic(), record.partition()));
+        boolean stands = topic == Topic.DECISIONS || topic == Topic.VIEWS || now.isBefore(record.appended());
+        return accepts(record, stands ? record.appended() : now);
+    }
+
+    /// `at` is when its signer has to count.
+    private boolean accepts(SignedRecord record, Instant at) {
         String cluster = record.key() == null ? "" : new String(record.key(), StandardCharsets.UTF_8);
         SignatureRules.Mode mode = rules.of(cluster);
         if (mode == SignatureRules.Mode.OFF) {
             return true;
         }
-        Wrong wrong = wrong(record);
+        Wrong wrong = wrong(record, at);
         if (wrong == null) {
             return true;
         }
@@ -69,7 +87,7 @@ public final class RecordVerifier {
 
     private record Wrong(Reason reason, String details) {}
 
-    private @Nullable Wrong wrong(SignedRecord record) {
+    private @Nullable Wrong wrong(SignedRecord record, Instant at) {
         if (record.signature() == null) {
             return new Wrong(Reason.UNSIGNED, "it has no signature");
         }
@@ -85,9 +103,9 @@ public final class RecordVerifier {
             Credentials now = credentials.current();
             signers.under(now);
             return switch (signature.form()) {
-                case KEYED_HASH -> wrongReport(record, signature, head, now);
+                case KEYED_HASH -> wrongReport(record, signature, head, now, at);
                 case CERTIFICATE ->
-                    wrongSigner(record, signature, who -> SpeakingRights.mayWrite(who, topic, head), now);
+                    wrongSigner(record, signature, who -> SpeakingRights.mayWrite(who, topic, head), now, at);
             };
         } catch (RuntimeException e) {
             // Kafka's client would go on with the record as if nobody had looked at it
@@ -96,7 +114,7 @@ public final class RecordVerifier {
     }
 
     private @Nullable Wrong wrongReport(
-            SignedRecord record, RecordSignature signature, RecordHead head, Credentials now) {
+            SignedRecord record, RecordSignature signature, RecordHead head, Credentials now, Instant at) {
         if (!record.topic().equals(Topic.HEARTBEATS.topicName()) || !SpeakingRights.isReport(head)) {
             return new Wrong(Reason.NOT_ENTITLED, "only what a node reports is signed without a certificate");
         }
@@ -111,7 +129,7 @@ public final class RecordVerifier {
             return new Wrong(Reason.FORGED, "the signature is not that of " + of(head));
         }
         signers.remember(node);
-        return record.appended().isBefore(node.to())
+        return at.isBefore(node.to())
                 ? wrongTime(record, node.name(), signature.stamp())
                 : new Wrong(Reason.UNTRUSTED, "the certificate of " + of(head) + " is revoked");
     }
@@ -121,14 +139,14 @@ public final class RecordVerifier {
     }
 
     private @Nullable Wrong wrongSigner(
-            SignedRecord record, RecordSignature signature, Predicate<Identity> mayWrite, Credentials now) {
+            SignedRecord record, RecordSignature signature, Predicate<Identity> mayWrite, Credentials now, Instant at) {
         KnownSigners.Certified signer =
                 signers.certified(signature.signer(), now.trusted()).orElse(null);
         if (signer == null || !signer.identity().fleet().equals(now.identity().fleet())) {
             return new Wrong(Reason.UNTRUSTED, "its signer has no certificate of this fleet");
         }
         Identity who = signer.identity();
-        if (!signer.countsAt(record.appended())) {
+        if (!signer.countsAt(at)) {
             return new Wrong(
                     Reason.UNTRUSTED,
                     "the certificate of " + who.uri() + " is over or revoked: it counts from " + signer.from() + " to "

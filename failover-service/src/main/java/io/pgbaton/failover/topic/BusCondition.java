@@ -10,6 +10,7 @@ import java.util.TreeMap;
 ///
 /// @param missing topics that are not there
 /// @param differing how many partitions topics have that should have as many as all others
+/// @param selfDated topics on which writers say themselves when they wrote
 /// @param withoutOwner partitions that no failover service has had for longer than a lease
 /// @param strangers who has got such partitions, and is no failover service
 /// @param failed why the last transaction of a partition failed, where none was stored since
@@ -17,6 +18,7 @@ import java.util.TreeMap;
 public record BusCondition(
         List<String> missing,
         Map<String, Integer> differing,
+        List<String> selfDated,
         List<Integer> withoutOwner,
         List<String> strangers,
         Map<Integer, String> failed,
@@ -25,6 +27,7 @@ public record BusCondition(
     public BusCondition {
         missing = List.copyOf(missing);
         differing = Map.copyOf(differing);
+        selfDated = List.copyOf(selfDated);
         withoutOwner = List.copyOf(withoutOwner);
         strangers = List.copyOf(strangers);
         failed = Map.copyOf(failed);
@@ -57,6 +60,7 @@ public record BusCondition(
         new TreeMap<>(failed)
                 .forEach((partition, why) -> problems.add("the last transaction of partition " + partition + " failed: "
                         + why + "; it is tried again with the next decision"));
+        selfDated.stream().map(AppendTimes::problem).forEach(problems::add);
         if (leftOut > 0) {
             problems.add(leftOut + " events and copies of views wait for their topic, and are sent when it is back");
         }

@@ -36,6 +36,7 @@ public final class TopicWatch implements AutoCloseable {
     private final Thread thread =
             Thread.ofPlatform().daemon().name("pgbaton-topics").unstarted(this::run);
     private final MemberRoll members = new MemberRoll();
+    private final AppendTimes times = new AppendTimes();
     private final Map<Integer, MonotonicTime> ownerless = new HashMap<>();
     private volatile Optional<TopicSurvey> found = Optional.empty();
     private volatile List<Integer> withoutOwner = List.of();
@@ -96,7 +97,13 @@ public final class TopicWatch implements AutoCloseable {
                         survey.differing().stream().collect(Collectors.toMap(Topic::topicName, survey::countOf)))
                 .orElse(Map.of());
         return new BusCondition(
-                missing.stream().map(Topic::topicName).toList(), differing, withoutOwner, strangers, failed, leftOut);
+                missing.stream().map(Topic::topicName).toList(),
+                differing,
+                times.selfDated(),
+                withoutOwner,
+                strangers,
+                failed,
+                leftOut);
     }
 
     private void run() {
@@ -125,6 +132,7 @@ public final class TopicWatch implements AutoCloseable {
             replace(before.get(), now);
             topics.mend(now);
             lookForOwners(admin, now.shared());
+            times.look(admin, now.there().keySet());
         } catch (ExecutionException e) {
             LOG.debug("no look at the topics: {}", BusProblem.of(e));
         }

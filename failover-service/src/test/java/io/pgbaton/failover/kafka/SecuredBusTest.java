@@ -8,6 +8,7 @@ import static org.apache.kafka.common.acl.AclOperation.WRITE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.pgbaton.contracts.Topic;
 import io.pgbaton.contracts.decision.Decision;
 import io.pgbaton.contracts.decision.Phase;
 import io.pgbaton.contracts.id.NodeId;
@@ -24,7 +25,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
 import java.util.UUID;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.resource.ResourceType;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,6 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// With TLS, a login, and the rights that docs/kafka.md gives the failover service.
 class SecuredBusTest {
 
+    private static final String DATED = "message.timestamp.type";
     private static final String USER = "failover";
     private static final FailoverRules RULES = new FailoverRules(
             Duration.ofSeconds(2),
@@ -41,7 +50,7 @@ class SecuredBusTest {
             16 << 20);
 
     @Test
-    void aServiceWithALoginMakesTheTopicsAndDecides(@TempDir Path folder) {
+    void aServiceWithALoginMakesTheTopicsAndDecides(@TempDir Path folder) throws Exception {
         try (SecuredKafka kafka = SecuredKafka.startIn(folder, USER)) {
             kafka.grant(USER, ResourceType.TOPIC, "pgbaton.*", READ, WRITE, CREATE, ALTER, DESCRIBE_CONFIGS);
             kafka.grant(USER, ResourceType.GROUP, "pgbaton-failover", READ);
@@ -67,10 +76,46 @@ class SecuredBusTest {
                                         .isPresent()
                                 && !bus.events.isEmpty());
                 assertThat(service.busCondition().problems()).isEmpty();
+
+                aTopicThatWritersDateIsNamedOrSetRight(kafka, service);
             } finally {
                 service.close();
             }
         }
+    }
+
+    private static void aTopicThatWritersDateIsNamedOrSetRight(SecuredKafka kafka, FailoverThread service)
+            throws Exception {
+        ConfigResource allowed = new ConfigResource(ConfigResource.Type.TOPIC, Topic.REQUESTS.topicName());
+        ConfigResource forbidden = new ConfigResource(ConfigResource.Type.TOPIC, Topic.HEARTBEATS.topicName());
+        kafka.grant(USER, ResourceType.TOPIC, allowed.name(), AclOperation.ALTER_CONFIGS);
+        try (Admin admin =
+                Admin.create(Map.of("bootstrap.servers", (Object) kafka.broker().bootstrapServers()))) {
+            admin.incrementalAlterConfigs(Map.of(allowed, dated("CreateTime"), forbidden, dated("CreateTime")))
+                    .all()
+                    .get();
+            await().atMost(Duration.ofSeconds(60))
+                    .until(() -> !service.busCondition().problems().isEmpty());
+            await().atMost(Duration.ofSeconds(60))
+                    .until(() -> admin.describeConfigs(List.of(allowed)).all().get().values().stream()
+                            .allMatch(set -> set.get(DATED).value().equals("LogAppendTime")));
+
+            assertThat(service.busCondition().problems())
+                    .singleElement()
+                    .asString()
+                    .endsWith("--topic pgbaton.heartbeats --add-config message.timestamp.type=LogAppendTime");
+            assertThat(service.isReady()).as("nothing stops for it").isTrue();
+
+            admin.incrementalAlterConfigs(Map.of(forbidden, dated("LogAppendTime")))
+                    .all()
+                    .get();
+            await().atMost(Duration.ofSeconds(60))
+                    .until(() -> service.busCondition().problems().isEmpty());
+        }
+    }
+
+    private static List<AlterConfigOp> dated(String how) {
+        return List.of(new AlterConfigOp(new ConfigEntry(DATED, how), AlterConfigOp.OpType.SET));
     }
 
     private static FailoverThread service(KafkaSettings settings) {
