@@ -186,7 +186,7 @@ final class Agent implements AutoCloseable {
         pgBouncer.ifPresent(driving -> threads.act("pooler", driving));
         http.start();
         state.listensOn(config.local().http().port(), config.local().peers().port());
-        tls.ifPresent(own -> threads.look("credentials", () -> own.watch(probes::readCertificates)));
+        tls.ifPresent(own -> threads.look("credentials", own::watch));
         threads.act("grants", grants);
         threads.look("speaker", speaker);
         threads.look("rehearsal", this::rehearse);

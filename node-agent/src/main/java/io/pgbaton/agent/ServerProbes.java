@@ -1,6 +1,7 @@
 package io.pgbaton.agent;
 
 import io.pgbaton.agent.act.context.ServerContext;
+import io.pgbaton.agent.act.upkeep.CertificateReload;
 import io.pgbaton.agent.concurrent.WakeUp;
 import io.pgbaton.agent.config.AgentConfig;
 import io.pgbaton.agent.disk.StateDirectory;
@@ -16,18 +17,10 @@ import io.pgbaton.agent.postgres.process.ServerStarter;
 import io.pgbaton.agent.trouble.StateDirectoryCheck;
 import io.pgbaton.agent.trouble.StorageCheck;
 import io.pgbaton.agent.trouble.TroubleDetector;
-import io.pgbaton.contracts.report.ServerState;
-import java.io.IOException;
-import java.sql.SQLException;
-import java.util.Map;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// What looks at the server beside this agent, each in a thread of its own: a server that hangs keeps one of them
 /// waiting and no other.
 final class ServerProbes {
-
-    private static final Logger LOG = LoggerFactory.getLogger(ServerProbes.class);
 
     private final ServerContext server;
     private final WriteProbe writes;
@@ -56,18 +49,6 @@ final class ServerProbes {
         return server;
     }
 
-    /// PostgreSQL reads its certificate when it is told to.
-    void readCertificates() {
-        if (server.observer().last().state() != ServerState.RUNNING) {
-            return;
-        }
-        try {
-            server.postgres().configure(Map.of());
-        } catch (SQLException | IOException e) {
-            LOG.warn("PostgreSQL goes on with the certificate it had: {}", ServerContext.oneLine(e));
-        }
-    }
-
     TroubleDetector troubles() {
         return TroubleDetector.of(
                 server.observer(),
@@ -87,5 +68,9 @@ final class ServerProbes {
                         wakeUp::signal));
         threads.look("write probe", writes);
         threads.look("front door", conninfo);
+        server.config()
+                .local()
+                .credentials()
+                .ifPresent(own -> threads.look("certificates", new CertificateReload(server, own)));
     }
 }

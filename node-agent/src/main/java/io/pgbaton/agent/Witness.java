@@ -94,7 +94,7 @@ final class Witness implements AutoCloseable {
         bus.startReports();
         bus.startOthers();
         http.start();
-        tls.ifPresent(own -> run("credentials", () -> own.watch(() -> {})));
+        tls.ifPresent(own -> run("credentials", own::watch));
         run("heart", this::beat);
         run("primary", watch);
     }

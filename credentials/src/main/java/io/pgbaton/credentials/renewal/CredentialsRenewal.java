@@ -20,7 +20,6 @@ public final class CredentialsRenewal implements AutoCloseable {
     private static final Duration WARN_EVERY = Duration.ofDays(1);
 
     private final LiveCredentials credentials;
-    private final Runnable renewed;
     private final InstantSource clock = InstantSource.system();
     private final CredentialsFetch fetch;
     private final Thread thread =
@@ -29,14 +28,7 @@ public final class CredentialsRenewal implements AutoCloseable {
     private Instant warned = Instant.EPOCH.minus(Duration.ofDays(9_999));
 
     public CredentialsRenewal(LiveCredentials credentials) {
-        this(credentials, () -> {});
-    }
-
-    /// `renewed` is run after each renewal, for a server beside this program that reads its certificate when it
-    /// is told to.
-    public CredentialsRenewal(LiveCredentials credentials, Runnable renewed) {
         this.credentials = credentials;
-        this.renewed = renewed;
         this.fetch = new CredentialsFetch(credentials, clock);
     }
 
@@ -73,7 +65,6 @@ public final class CredentialsRenewal implements AutoCloseable {
                 LOG.info(
                         "renewed the certificate that ends at {}",
                         before.getNotAfter().toInstant());
-                renewed.run();
             }
         }
         // the first failure may be a restart of the service

@@ -66,13 +66,12 @@ public final class FleetTls {
         }
     }
 
-    /// Looks for new files for as long as the agent runs; `changed` is run after there were some.
-    public void watch(Runnable changed) {
+    /// Looks for new files for as long as the agent runs.
+    public void watch() {
         while (!Thread.currentThread().isInterrupted()) {
             Credentials now = live.current();
             if (!now.equals(trusted.credentials())) {
                 trusted = Trusted.by(now);
-                changed.run();
             }
             Pause.millis(LOOK_MILLIS);
         }

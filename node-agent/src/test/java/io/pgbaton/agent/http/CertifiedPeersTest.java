@@ -46,7 +46,7 @@ class CertifiedPeersTest {
     @BeforeAll
     void serve() throws IOException {
         ServedNode node = new ServedNode(folder, "credentials = '" + own.path() + "'");
-        node.tls.ifPresent(tls -> Thread.ofVirtual().start(() -> tls.watch(() -> {})));
+        node.tls.ifPresent(tls -> Thread.ofVirtual().start(tls::watch));
         served = Optional.of(node);
     }
 

@@ -7,7 +7,6 @@ import io.pgbaton.fleet.run.Fleet;
 import io.pgbaton.fleet.run.FleetComponent;
 import java.time.Duration;
 import java.util.List;
-import java.util.stream.Stream;
 
 /// The keys of a fleet are replaced while clients write, as docs/security.md says: nobody fails over.
 final class RotationScenes {
@@ -55,12 +54,8 @@ final class RotationScenes {
         type(attacked, "rotate", "authority", "prepare");
         type(attacked, "rotate", "authority", "use", "--now");
         type(attacked, "renew", "--now");
-        // these read their certificates when they are told to, or started
-        Stream.concat(
-                        attacked.cluster().nodes().stream(),
-                        Stream.of(attacked.fleet().plan().history()))
-                .forEach(node ->
-                        attacked.fleet().servers().execute(node, "postgres", List.of("SELECT pg_reload_conf()")));
+        // no agent is beside these: they read their certificates when they are told to, or started
+        attacked.fleet().servers().execute(attacked.fleet().plan().history(), "postgres", List.of("SELECT pg_reload_conf()"));
         FleetComponent broker = FleetComponent.named(attacked.fleet(), Fleet.brokerName(1))
                 .orElseThrow(() -> new FleetException("this fleet has no broker"));
         broker.kill();

@@ -1,0 +1,86 @@
+package io.pgbaton.agent.act.upkeep;
+
+import io.pgbaton.agent.act.context.ServerContext;
+import io.pgbaton.agent.concurrent.Pause;
+import io.pgbaton.agent.disk.DurableFiles;
+import io.pgbaton.agent.postgres.Postgres;
+import io.pgbaton.contracts.report.ServerState;
+import io.pgbaton.credentials.Credentials;
+import io.pgbaton.credentials.LiveCredentials;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.cert.X509CRL;
+import java.security.cert.X509Certificate;
+import java.util.HexFormat;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Has the server read the node's certificate, the authorities and the lists of revoked certificates when they have
+/// changed: PostgreSQL does so only when it is told to. What it was told of last stands in the state directory, so
+/// that a change counts also when no agent ran, and a start of the agent alone reloads nothing.
+public final class CertificateReload implements Runnable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(CertificateReload.class);
+    private static final long LOOK_MILLIS = 1_000;
+    private static final long AFTER_FAILURE_MILLIS = 60_000;
+
+    private final ServerContext server;
+    private final LiveCredentials credentials;
+    private final Path note;
+
+    public CertificateReload(ServerContext server, LiveCredentials credentials) {
+        this.server = server;
+        this.credentials = credentials;
+        this.note = server.state().path().resolve("certificates");
+    }
+
+    @Override
+    public void run() {
+        String told = noted();
+        while (!Thread.currentThread().isInterrupted()) {
+            String now = signatures(credentials.current());
+            // by a signal: a server whose certificate has ended may let nobody in who could ask it
+            if (!now.equals(told) && server.observer().last().state() == ServerState.RUNNING) {
+                Postgres.Outcome heard = server.postgres().reload();
+                if (heard.done()) {
+                    told = now;
+                    note(now);
+                } else {
+                    LOG.warn("PostgreSQL goes on with the certificates it had, and is told again: {}", heard.words());
+                    Pause.millis(AFTER_FAILURE_MILLIS);
+                }
+            }
+            Pause.millis(LOOK_MILLIS);
+        }
+    }
+
+    /// Each is of all that its certificate or list says.
+    private static String signatures(Credentials now) {
+        return Stream.of(
+                        now.tls().chain().stream().map(X509Certificate::getSignature),
+                        now.trusted().authorities().stream().map(X509Certificate::getSignature),
+                        now.trusted().revocations().stream().map(X509CRL::getSignature))
+                .flatMap(some -> some)
+                .map(HexFormat.of()::formatHex)
+                .collect(Collectors.joining("\n", "", "\n"));
+    }
+
+    private String noted() {
+        try {
+            return Files.readString(note);
+        } catch (IOException e) {
+            return "";
+        }
+    }
+
+    private void note(String told) {
+        try {
+            DurableFiles.replace(note, told);
+        } catch (IOException e) {
+            LOG.debug("the next agent tells the server of its certificates once more: {}", ServerContext.oneLine(e));
+        }
+    }
+}
