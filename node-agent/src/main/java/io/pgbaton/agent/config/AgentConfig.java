@@ -20,15 +20,18 @@ import java.util.stream.Stream;
 /// Everything the agent is told, grouped by what it is for. Read with [AgentFile].
 public record AgentConfig(Node node, Server server, Bus bus, Local local, Timing timing) {
 
-    /// How strangers get at this node, a line for each way with what to do; there is one only where `insecure` allows
-    /// it.
+    /// How strangers get at this node, a line for each way with what to do. Only that of an old libpq is there
+    /// without `insecure`.
     public List<String> dangers() {
         Stream<String> listening = Stream.of(local.http(), local.peers())
                 .filter(place -> local.credentials().isEmpty() && !place.isLoopback())
                 .limit(1)
                 .map(place -> "this agent listens on " + place
                         + " without TLS and login: give it credentials (`pgbaton node enrol` makes them)");
-        return Stream.concat(listening, bus.kafka().warning(SettingsReader.KAFKA).stream())
+        Optional<String> password =
+                ConninfoRules.danger(node.login(), server.replication().passfile(), server.dataDirectory());
+        return Stream.of(listening, bus.kafka().warning(SettingsReader.KAFKA).stream(), password.stream())
+                .flatMap(some -> some)
                 .toList();
     }
 

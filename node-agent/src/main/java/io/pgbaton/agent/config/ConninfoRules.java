@@ -3,7 +3,10 @@ package io.pgbaton.agent.config;
 import io.pgbaton.agent.tls.ClientKey;
 import io.pgbaton.agent.tls.SystemRoots;
 import io.pgbaton.contracts.conf.ConfLine;
+import io.pgbaton.credentials.renewal.CertificateHosts;
+import java.io.IOException;
 import java.net.InetAddress;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -85,6 +88,63 @@ final class ConninfoRules {
                 .flatMap(Optional::stream)
                 .findFirst()
                 .or(() -> ofTls(conninfo));
+    }
+
+    /// Whether `channel_binding=require` can be asked of this login. It refuses every server that asks for no proof
+    /// of a password, so nothing may speak for another way: a client's certificate, a method that is named, no
+    /// password.
+    static boolean provesAPasswordInTls(Conninfo login, Optional<Path> passfile) {
+        String mode = login.get("sslmode")
+                .orElse(
+                        login.get("sslrootcert")
+                                        .filter(SystemRoots.KEYWORD::equals)
+                                        .isPresent()
+                                ? "verify-full"
+                                : "");
+        return List.of("require", "verify-ca", "verify-full").contains(mode)
+                && login.get("sslcert").isEmpty()
+                && !Files.exists(home().resolve(".postgresql/postgresql.crt"))
+                && login.get("krbsrvname").isEmpty()
+                && login.get("gssencmode").filter("require"::equals).isEmpty()
+                && login.get("require_auth").orElse("scram-sha-256").equals("scram-sha-256")
+                && hasPassword(login, passfile);
+    }
+
+    /// Before 16 libpq knows no `require_auth`, and tells the password to whoever asks for it in clear text.
+    static Optional<String> danger(Conninfo login, Optional<Path> passfile, Path dataDirectory) {
+        boolean tells = login.get("channel_binding").filter("require"::equals).isEmpty()
+                && !CertificateHosts.isLoopback(login.host())
+                && linesOf(dataDirectory.resolve("PG_VERSION")).stream().anyMatch(major -> major.matches("1[0-5]"))
+                && hasPassword(login, passfile);
+        return tells
+                ? Optional.of("PostgreSQL before 16 tells the password of " + login.user() + " to a false server that"
+                        + " asks for it in clear text: set peer_sslmode = 'verify-full' and peer_channel_binding ="
+                        + " 'require', or take the password out of the passfile where none is asked for")
+                : Optional.empty();
+    }
+
+    /// Whether a line of the passfile that libpq would read is for this user.
+    private static boolean hasPassword(Conninfo login, Optional<Path> passfile) {
+        Path file = passfile.or(() -> login.get("passfile").map(Path::of))
+                .or(() -> Optional.ofNullable(System.getenv("PGPASSFILE")).map(Path::of))
+                .orElseGet(() -> home().resolve(".pgpass"));
+        return linesOf(file).stream()
+                .filter(line -> !line.startsWith("#"))
+                .map(line -> line.split("(?<!\\\\):", -1))
+                .anyMatch(fields ->
+                        fields.length >= 5 && List.of("*", login.user()).contains(fields[3]));
+    }
+
+    private static Path home() {
+        return Path.of(System.getProperty("user.home", "/"));
+    }
+
+    private static List<String> linesOf(Path file) {
+        try {
+            return Files.isRegularFile(file) ? Files.readAllLines(file) : List.of();
+        } catch (IOException e) {
+            return List.of();
+        }
     }
 
     private static Optional<String> problem(String keyword, String value) {

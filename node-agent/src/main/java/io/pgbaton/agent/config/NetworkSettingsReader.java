@@ -10,6 +10,7 @@ import io.pgbaton.credentials.record.SignatureRules;
 import io.pgbaton.kafka.BusAddress;
 import io.pgbaton.kafka.SignedRecords;
 import java.net.URI;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -152,6 +153,9 @@ final class NetworkSettingsReader {
         }
         if (credentials.isPresent() && login.get("sslmode").isEmpty()) {
             login = inFleet(login, credentials.get().folder());
+        }
+        if (ConninfoRules.provesAPasswordInTls(login, settings.text("passfile").map(Path::of))) {
+            login = login.with("channel_binding", login.get("channel_binding").orElse("require"));
         }
         ConninfoRules.ofLogin(login).ifPresent(problem -> {
             throw new ConfigProblem("conninfo with peer_...: " + problem);
