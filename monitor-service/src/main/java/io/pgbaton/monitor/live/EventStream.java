@@ -44,7 +44,13 @@ public final class EventStream implements Consumer<FleetSnapshot> {
     public static Multi<OutboundSseEvent> of(UpdateTicker ticker, StreamUpdates updates, Sse sse, Caller caller) {
         Multi<OutboundSseEvent> endless = of(ticker, updates, sse);
         Duration left = Duration.between(Instant.now(), caller.until());
-        return caller.isKnown() ? endless.select().first(left.compareTo(LONGEST) < 0 ? left : LONGEST) : endless;
+        if (!caller.isKnown()) {
+            return endless;
+        }
+        // since clocks differ, a token is taken for a moment after its end
+        return left.isPositive()
+                ? endless.select().first(left.compareTo(LONGEST) < 0 ? left : LONGEST)
+                : Multi.createFrom().empty();
     }
 
     private static Multi<OutboundSseEvent> of(UpdateTicker ticker, StreamUpdates updates, Sse sse) {

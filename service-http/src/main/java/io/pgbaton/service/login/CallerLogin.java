@@ -29,6 +29,8 @@ public class CallerLogin {
     static final String COOKIE = "pgbaton_session";
 
     private static final String NAMELESS = "(no name)";
+    /// Where Quarkus notes `exp` of a provider's token, in seconds since 1970.
+    private static final String TOKEN_END = "quarkus.identity.expire-time";
     private static final String BEARER = "Bearer ";
 
     private final boolean isOn;
@@ -135,6 +137,8 @@ public class CallerLogin {
                 name == null || name.isBlank() ? NAMELESS : name,
                 roles.of(identity.getRoles()),
                 "provider",
-                Instant.MAX);
+                identity.getAttribute(TOKEN_END) instanceof Number seconds
+                        ? Instant.ofEpochSecond(seconds.longValue())
+                        : Instant.MAX);
     }
 }

@@ -1,0 +1,45 @@
+package io.pgbaton.monitor.api;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.quarkus.test.common.QuarkusTestResource;
+import io.quarkus.test.common.http.TestHTTPResource;
+import io.quarkus.test.junit.QuarkusTest;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/// What the tokens of a provider of logins are worth, and for how long.
+@QuarkusTest
+@QuarkusTestResource(RealBusAndHistory.class)
+@QuarkusTestResource(value = StandInProvider.class, restrictToAnnotatedClass = true)
+class ProviderTokensTest {
+
+    private static final Duration PATIENCE = Duration.ofSeconds(60);
+
+    @TestHTTPResource("/")
+    @SuppressWarnings("NullAway.Init")
+    URI home;
+
+    private final HttpClient client = HttpClient.newHttpClient();
+
+    @Test
+    void anOpenStreamEndsWithItsToken() throws Exception {
+        String token = StandInProvider.token("viewer-of-all", Duration.ofSeconds(8));
+        HttpResponse<Stream<String>> stream = client.send(
+                HttpRequest.newBuilder(home.resolve("/api/v1/stream"))
+                        .header("Authorization", "Bearer " + token)
+                        .build(),
+                HttpResponse.BodyHandlers.ofLines());
+        assertThat(stream.statusCode()).isEqualTo(200);
+        CompletableFuture<Void> end = CompletableFuture.runAsync(() -> stream.body().forEach(_ -> {}));
+
+        await("else it lasts an hour").atMost(PATIENCE).until(end::isDone);
+    }
+}
