@@ -49,63 +49,18 @@ class AccessMatrixTest {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final double PATIENCE_MILLIS = (double) PATIENCE.toMillis();
 
-    /// For each route: who has not logged in, then viewer, operator and admin of `orders-*`, then the same
-    /// three of all. A: answered, L: login needed, R: refused, H: not there for him.
-    private static final List<String> MATRIX = List.of(
-            "GET /q/health/ready AAAAAAA",
-            "GET /login AAAAAAA",
-            "GET /assets/live.js AAAAAAA",
-            "GET / LAAAAAA",
-            "GET /clusters/orders-eu LAAAAAA",
-            "GET /clusters/billing LHHHAAA",
-            "GET /live/clusters/billing LHHH---",
-            "GET /api/v1/clusters LAAAAAA",
-            "GET /api/v1/fleet LAAAAAA",
-            "GET /api/v1/clusters/orders-eu LAAAAAA",
-            "GET /api/v1/clusters/orders-eu/readiness LAAAAAA",
-            "GET /api/v1/clusters/billing/series LHHHAAA",
-            // another service's, who has to know who asks: a certificate cannot be passed on
-            "GET /api/v1/clusters/billing/view LHHHRRR",
-            "GET /api/v1/clusters/billing LHHHAAA",
-            "GET /api/v1/clusters/nowhere LHHHHHH",
-            "GET /api/v1/events?cluster=billing LHHHAAA",
-            "GET /api/v1/findings?cluster=billing LHHHAAA",
-            "GET /api/v1/history?cluster=billing LHHHAAA",
-            "GET /api/v1/stream?cluster=billing LHHH---",
-            "GET /api/v1/audit LRRRRRA",
-            "GET /metrics LRRRAAA",
-            "GET /q/openapi LAAAAAA",
-            "GET /nothing LHHHHHH",
-            "CHECK billing LRHHRAA",
-            "CHECK orders-eu LRAARAA",
-            "CLEAN orders-eu LRRARRA",
-            "CLEAN billing LRHHRRA");
-
     @TestHTTPResource(value = "/", tls = true)
     @SuppressWarnings("NullAway.Init")
     URI home;
 
     @BeforeEach
-    void fill() throws GeneralSecurityException {
-        PostgresServer history = RealBusAndHistory.history();
-        if (!history.isRunning()) {
-            history.start();
-        }
+    void fill() {
         HttpClient admin = client(SecuredMonitor.person("root", "admin", "*"));
-        try (Bus bus = new Bus(RealBusAndHistory.bus())) {
-            for (String cluster : List.of("orders-eu", "billing")) {
-                bus.say(Views.steady(cluster, 1, 2));
-                bus.say(Node.of(cluster, 1).described());
-                bus.say(Views.event(cluster, cluster + "-1", EventKind.SERVER_UP, "it is up", Instant.now()));
-            }
-            bus.flush();
-        }
-        await().atMost(PATIENCE).untilAsserted(() -> {
-            // refusals are events, too, and there are many here
-            assertThat(get(admin, "/api/v1/events?limit=500").body()).contains("orders-eu-1", "billing-1");
-            assertThat(get(admin, "/api/v1/history?cluster=billing").statusCode())
-                    .isEqualTo(200);
-        });
+        new AccessMatrix(home).fill(new AccessMatrix.Asker(admin, Optional.empty()));
+        // refusals are events, too, and there are many here
+        await().atMost(PATIENCE)
+                .untilAsserted(() -> assertThat(get(admin, "/api/v1/events?event=server_up&limit=500").body())
+                        .contains("orders-eu-1", "billing-1"));
     }
 
     private static HttpClient client(SSLContext tls) {
@@ -136,50 +91,20 @@ class AccessMatrixTest {
         }
     }
 
-    private HttpResponse<String> cleanUp(HttpClient who, String cluster, boolean dryRun) {
-        return post(
-                who,
-                "/api/v1/history/cleanup",
-                "{\"cluster\":\"%s\",\"keepDays\":30,\"asked\":{\"by\":\"tidy\",\"dryRun\":%s},\"deletedBefore\":0}"
-                        .formatted(cluster, dryRun));
-    }
-
-    private char answer(HttpClient who, String method, String target) {
-        int status = switch (method) {
-            case "CHECK" -> cleanUp(who, target, true).statusCode();
-            case "CLEAN" -> cleanUp(who, target, false).statusCode();
-            default -> get(who, target).statusCode();
-        };
-        return switch (status) {
-            case 200 -> 'A';
-            case 401 -> 'L';
-            case 403 -> 'R';
-            case 404 -> 'H';
-            default -> '?';
-        };
+    @Test
+    void aTokenIsWorthWhatItsRoleIsAndNothingElse() throws Exception {
+        HttpClient nobody = client(SecuredMonitor.nobody());
+        new AccessMatrix(home)
+                .holdsFor(nobody, (name, role, clusters) ->
+                        new AccessMatrix.Asker(nobody, Optional.of(SecuredMonitor.token(name + "-by-token", role, clusters))));
     }
 
     @Test
-    void everybodyGetsWhatHisRoleIsWorthAndNothingElse() throws GeneralSecurityException {
-        List<HttpClient> callers = new ArrayList<>(List.of(client(SecuredMonitor.nobody())));
-        for (String clusters : List.of("orders-*", "*")) {
-            for (String role : List.of("viewer", "operator", "admin")) {
-                String name = role + (clusters.equals("*") ? "-of-all" : "-of-orders");
-                callers.add(client(SecuredMonitor.person(name, role, clusters)));
-            }
-        }
-
-        assertThat(MATRIX).allSatisfy(row -> {
-            String[] words = row.split(" ", -1);
-            StringBuilder letters = new StringBuilder();
-            for (int each = 0; each < callers.size(); each++) {
-                // a stream that is answered does not end
-                letters.append(words[2].charAt(each) == '-' ? '-' : answer(callers.get(each), words[0], words[1]));
-            }
-            assertThat(words[0] + " " + words[1] + " " + letters).isEqualTo(row);
-        });
-
-        HttpClient ordersOnly = callers.get(1);
+    void everybodyGetsWhatHisRoleIsWorthAndNothingElse() throws Exception {
+        new AccessMatrix(home)
+                .holdsFor(client(SecuredMonitor.nobody()), (name, role, clusters) ->
+                        new AccessMatrix.Asker(client(SecuredMonitor.person(name, role, clusters)), Optional.empty()));
+        HttpClient ordersOnly = client(SecuredMonitor.person("olga", "viewer", "orders-*"));
         for (String path : List.of("/api/v1/clusters", "/api/v1/fleet", "/api/v1/events")) {
             assertThat(get(ordersOnly, path).body())
                     .as(path)
@@ -189,7 +114,7 @@ class AccessMatrixTest {
         assertThat(get(ordersOnly, "/api/v1/clusters/orders-us").body())
                 .contains("known: orders-eu\"")
                 .doesNotContain("billing");
-        theAuditHasIt(callers.getLast());
+        theAuditHasIt(client(SecuredMonitor.person("root", "admin", "*")));
     }
 
     private void theAuditHasIt(HttpClient admin) {

@@ -11,8 +11,10 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
+import org.jose4j.lang.JoseException;
 import org.junit.jupiter.api.Test;
 
 /// What the tokens of a provider of logins are worth, and for how long.
@@ -29,6 +31,18 @@ class ProviderTokensTest {
 
     private final HttpClient client = HttpClient.newHttpClient();
 
+    private AccessMatrix.Asker member(String group) throws JoseException {
+        return new AccessMatrix.Asker(client, Optional.of(StandInProvider.token(group, Duration.ofMinutes(10))));
+    }
+
+    @Test
+    void aGroupIsWorthWhatItsRoleIsAndNothingElse() throws Exception {
+        AccessMatrix matrix = new AccessMatrix(home);
+        matrix.fill(member("admin-of-all"));
+
+        matrix.holdsFor(client, (name, _, _) -> member(name));
+    }
+
     @Test
     void anOpenStreamEndsWithItsToken() throws Exception {
         String token = StandInProvider.token("viewer-of-all", Duration.ofSeconds(8));
@@ -38,7 +52,8 @@ class ProviderTokensTest {
                         .build(),
                 HttpResponse.BodyHandlers.ofLines());
         assertThat(stream.statusCode()).isEqualTo(200);
-        CompletableFuture<Void> end = CompletableFuture.runAsync(() -> stream.body().forEach(_ -> {}));
+        CompletableFuture<Void> end =
+                CompletableFuture.runAsync(() -> stream.body().forEach(_ -> {}));
 
         await("else it lasts an hour").atMost(PATIENCE).until(end::isDone);
     }

@@ -1,0 +1,134 @@
+package io.pgbaton.monitor.api;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.pgbaton.contracts.EventKind;
+import io.pgbaton.fleet.postgres.PostgresServer;
+import io.pgbaton.monitor.fixture.Bus;
+import io.pgbaton.monitor.fixture.Node;
+import io.pgbaton.monitor.fixture.Views;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// Who gets what of the service at `home`, however he has logged in.
+record AccessMatrix(URI home) {
+
+    /// For each route: who has not logged in, then viewer, operator and admin of `orders-*`, then the same
+    /// three of all. A: answered, L: login needed, R: refused, H: not there for him,
+    /// P: another service's, who has to know who asks, and a certificate cannot be passed on.
+    private static final List<String> ROWS = List.of(
+            "GET /q/health/ready AAAAAAA",
+            "GET /login AAAAAAA",
+            "GET /assets/live.js AAAAAAA",
+            "GET / LAAAAAA",
+            "GET /clusters/orders-eu LAAAAAA",
+            "GET /clusters/billing LHHHAAA",
+            "GET /live/clusters/billing LHHH---",
+            "GET /api/v1/clusters LAAAAAA",
+            "GET /api/v1/fleet LAAAAAA",
+            "GET /api/v1/clusters/orders-eu LAAAAAA",
+            "GET /api/v1/clusters/orders-eu/readiness LAAAAAA",
+            "GET /api/v1/clusters/billing/series LHHHAAA",
+            "GET /api/v1/clusters/billing/view LHHHPPP",
+            "GET /api/v1/clusters/billing LHHHAAA",
+            "GET /api/v1/clusters/nowhere LHHHHHH",
+            "GET /api/v1/events?cluster=billing LHHHAAA",
+            "GET /api/v1/findings?cluster=billing LHHHAAA",
+            "GET /api/v1/history?cluster=billing LHHHAAA",
+            "GET /api/v1/stream?cluster=billing LHHH---",
+            "GET /api/v1/audit LRRRRRA",
+            "GET /metrics LRRRAAA",
+            "GET /q/openapi LAAAAAA",
+            "GET /nothing LHHHHHH",
+            "CHECK billing LRHHRAA",
+            "CHECK orders-eu LRAARAA",
+            "CLEAN orders-eu LRRARRA",
+            "CLEAN billing LRHHRRA");
+
+    /// `token` is empty for who shows a certificate, or nothing.
+    record Asker(HttpClient client, Optional<String> token) {}
+
+    interface Login {
+        Asker of(String name, String role, String clusters) throws Exception;
+    }
+
+    /// Each is called `ROLE-of-orders` or `ROLE-of-all`.
+    void holdsFor(HttpClient stranger, Login login) throws Exception {
+        List<Asker> askers = new ArrayList<>(List.of(new Asker(stranger, Optional.empty())));
+        for (String clusters : List.of("orders-*", "*")) {
+            for (String role : List.of("viewer", "operator", "admin")) {
+                askers.add(login.of(role + (clusters.equals("*") ? "-of-all" : "-of-orders"), role, clusters));
+            }
+        }
+        holdsFor(askers);
+    }
+
+    /// In the order of the columns.
+    void holdsFor(List<Asker> askers) {
+        char passedOn = askers.getLast().token().isPresent() ? 'A' : 'R';
+        assertThat(ROWS).allSatisfy(row -> {
+            String[] words = row.split(" ", -1);
+            StringBuilder letters = new StringBuilder();
+            for (int each = 0; each < askers.size(); each++) {
+                // a stream that is answered does not end
+                letters.append(words[2].charAt(each) == '-' ? '-' : answer(askers.get(each), words[0], words[1]));
+            }
+            assertThat(letters.toString()).as(row).isEqualTo(words[2].replace('P', passedOn));
+        });
+    }
+
+    private char answer(Asker who, String method, String target) throws IOException, InterruptedException {
+        HttpRequest.Builder request = switch (method) {
+            case "CHECK", "CLEAN" -> cleanUp(target, method.equals("CHECK"));
+            default -> HttpRequest.newBuilder(home.resolve(target));
+        };
+        who.token().ifPresent(token -> request.header("Authorization", "Bearer " + token));
+        return switch (who.client()
+                .send(request.timeout(Duration.ofSeconds(20)).build(), HttpResponse.BodyHandlers.discarding())
+                .statusCode()) {
+            case 200 -> 'A';
+            case 401 -> 'L';
+            case 403 -> 'R';
+            case 404 -> 'H';
+            default -> '?';
+        };
+    }
+
+    private HttpRequest.Builder cleanUp(String cluster, boolean dryRun) {
+        return HttpRequest.newBuilder(home.resolve("/api/v1/history/cleanup"))
+                .header("Content-Type", "application/json")
+                .POST(HttpRequest.BodyPublishers.ofString(
+                        "{\"cluster\":\"%s\",\"keepDays\":30,\"asked\":{\"by\":\"tidy\",\"dryRun\":%s},\"deletedBefore\":0}"
+                                .formatted(cluster, dryRun)));
+    }
+
+    /// Makes the two clusters, and waits until an administrator of all finds them.
+    void fill(Asker admin) {
+        PostgresServer history = RealBusAndHistory.history();
+        if (!history.isRunning()) {
+            history.start();
+        }
+        try (Bus bus = new Bus(RealBusAndHistory.bus())) {
+            for (String cluster : List.of("orders-eu", "billing")) {
+                bus.say(Views.steady(cluster, 1, 2));
+                bus.say(Node.of(cluster, 1).described());
+                bus.say(Views.event(cluster, cluster + "-1", EventKind.SERVER_UP, "it is up", Instant.now()));
+            }
+            bus.flush();
+        }
+        await().atMost(Duration.ofSeconds(60)).untilAsserted(() -> {
+            for (String path : List.of("/clusters/orders-eu", "/clusters/billing", "/history?cluster=billing")) {
+                assertThat(answer(admin, "GET", "/api/v1" + path)).as(path).isEqualTo('A');
+            }
+        });
+    }
+}
