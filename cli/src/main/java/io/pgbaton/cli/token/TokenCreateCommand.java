@@ -52,7 +52,7 @@ public final class TokenCreateCommand implements Verb {
             names = "--clusters",
             paramLabel = "PATTERN[,...]",
             defaultValue = "*",
-            description = "of which clusters, such as orders-*,billing (all)")
+            description = "of which clusters, such as orders-*,billing or team=payments (all)")
     private String clusters = "*";
 
     @Option(

@@ -13,6 +13,7 @@ import io.pgbaton.failover.warmup.DecisionWarmUp;
 import io.pgbaton.kafka.BusAddress;
 import io.pgbaton.kafka.SignedRecords;
 import io.pgbaton.service.ServiceCredentials;
+import io.pgbaton.service.access.CommandLabels;
 import io.quarkus.runtime.ShutdownEvent;
 import io.quarkus.runtime.StartupEvent;
 import io.quarkus.runtime.configuration.ConfigurationException;
@@ -30,7 +31,7 @@ import org.slf4j.LoggerFactory;
 
 /// Starts the deciding thread with the process and ends it with it.
 @ApplicationScoped
-class FailoverService {
+class FailoverService implements CommandLabels {
 
     private static final Logger LOG = LoggerFactory.getLogger(FailoverService.class);
     private static final String KAFKA = "pgbaton.kafka.";
@@ -139,6 +140,16 @@ class FailoverService {
                         bus.warning(KAFKA).stream(),
                         records.stream().flatMap(read -> read.refused().problems().stream()))
                 .toList();
+    }
+
+    /// None while the log is being read: it has those of old, too.
+    @Override
+    public Map<String, String> labelsOf(ClusterId cluster) {
+        return thread.fleet()
+                .filter(_ -> thread.isCaughtUp())
+                .flatMap(fleet -> fleet.stateOf(cluster))
+                .map(state -> CommandLabels.in(state.view()))
+                .orElse(Map.of());
     }
 
     FailoverThread thread() {

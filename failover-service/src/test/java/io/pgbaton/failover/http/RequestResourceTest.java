@@ -137,6 +137,22 @@ class RequestResourceTest {
     }
 
     @Test
+    void rightsGoByTheLabelsThatWereSetByCommand() {
+        start();
+        hearOfNode();
+        assertThat(resource.ask(cluster, REGISTER.formatted(false)).getStatus()).isEqualTo(202);
+        await().atMost(Duration.ofSeconds(60))
+                .until(() -> body(resource.view(cluster)).contains("promoting"));
+        assertThat(service.labelsOf(new ClusterId(cluster))).isEmpty();
+
+        String label = "{\"by\":\"alice\",\"wish\":{\"type\":\"label-cluster\",\"labels\":{\"team\":\"payments\"}}}";
+        assertThat(resource.ask(cluster, label).getStatus()).isEqualTo(202);
+
+        await().atMost(Duration.ofSeconds(60))
+                .until(() -> service.labelsOf(new ClusterId(cluster)).equals(Map.of("team", "payments")));
+    }
+
+    @Test
     void aDryRunTellsAndARequestIsTaken() {
         start();
         hearOfNode();

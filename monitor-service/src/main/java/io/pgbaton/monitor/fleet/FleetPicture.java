@@ -63,6 +63,10 @@ public final class FleetPicture {
                 || picture.view().admits(heartbeat.node(), heartbeat.beat().boot());
     }
 
+    public Optional<ClusterView> viewOf(ClusterId cluster) {
+        return Optional.ofNullable(clusters.get(cluster)).map(ClusterPicture::view);
+    }
+
     public Optional<ClusterNow> at(ClusterId cluster, Instant asOf) {
         return Optional.ofNullable(clusters.get(cluster)).map(picture -> picture.at(asOf, limits));
     }

@@ -14,6 +14,7 @@ import io.pgbaton.monitor.fleet.EventFilter;
 import io.pgbaton.monitor.fleet.FleetPicture;
 import io.pgbaton.monitor.limit.FindingLimits;
 import io.pgbaton.service.SteadyClock;
+import io.pgbaton.service.access.CommandLabels;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Clock;
 import java.time.Duration;
@@ -29,7 +30,7 @@ import java.util.function.Consumer;
 
 /// The fleet's picture with a clock to look at it, and the place where new events are heard.
 @ApplicationScoped
-public class LiveFleet {
+public class LiveFleet implements CommandLabels {
 
     /// What the picture is made of: a silence in it is only a node's while all of this is read.
     private static final Set<Topic> ESSENTIAL = EnumSet.of(Topic.VIEWS, Topic.HEARTBEATS);
@@ -108,6 +109,14 @@ public class LiveFleet {
 
     public Optional<ClusterNow> now(ClusterId cluster) {
         return picture.at(cluster, clock.instant());
+    }
+
+    /// None before the views were read to their end: there are old ones among them.
+    @Override
+    public Map<String, String> labelsOf(ClusterId cluster) {
+        return readUntil.containsKey(Topic.VIEWS)
+                ? picture.viewOf(cluster).map(CommandLabels::in).orElse(Map.of())
+                : Map.of();
     }
 
     public Optional<ClusterStatus> status(ClusterId cluster) {

@@ -42,9 +42,14 @@ public class VisibleFleet {
         if (caller.sees(ClusterId.FLEET)) {
             return _ -> true;
         }
-        Map<ClusterId, Boolean> known = new ConcurrentHashMap<>();
-        return cluster -> known.computeIfAbsent(cluster, caller::sees);
+        Map<Labelled, Boolean> known = new ConcurrentHashMap<>();
+        return cluster -> known.computeIfAbsent(
+                new Labelled(cluster, caller.labels().labelsOf(cluster)),
+                now -> caller.with(_ -> now.labels()).sees(now.cluster()));
     }
+
+    /// With other labels it may be another one's to see.
+    private record Labelled(ClusterId cluster, Map<String, String> labels) {}
 
     /// For [EventFilter]: empty when he sees everything.
     public Optional<Set<ClusterId>> bounds() {

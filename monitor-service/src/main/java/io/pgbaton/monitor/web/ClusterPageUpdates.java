@@ -36,6 +36,9 @@ final class ClusterPageUpdates implements StreamUpdates {
     @Override
     public List<Message> look(FleetSnapshot snapshot) {
         List<Message> news = new ArrayList<>(events.look(snapshot));
+        if (!caller.sees(cluster)) {
+            return List.of(); // it has lost the label by which he saw it
+        }
         boolean happened = news.stream().anyMatch(message -> message.name().equals("happened"));
         if (said.isEmpty() || happened || snapshot.number() % LOOK_BEATS == 0) {
             snapshot.now(cluster).ifPresent(now -> show(ClusterPage.of(now, pace, caller), news));

@@ -9,12 +9,12 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Playwright;
 import com.microsoft.playwright.assertions.PlaywrightAssertions;
-import io.pgbaton.contracts.EventKind;
+import io.pgbaton.contracts.decision.ClusterView;
+import io.pgbaton.contracts.decision.StandingOrders;
 import io.pgbaton.contracts.fleet.AuditEntry;
 import io.pgbaton.contracts.json.JsonCodec;
-import io.pgbaton.fleet.postgres.PostgresServer;
+import io.pgbaton.contracts.report.NodeProfile;
 import io.pgbaton.monitor.fixture.Bus;
-import io.pgbaton.monitor.fixture.Node;
 import io.pgbaton.monitor.fixture.Views;
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.common.http.TestHTTPResource;
@@ -29,8 +29,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -59,7 +57,8 @@ class AccessMatrixTest {
         new AccessMatrix(home).fill(new AccessMatrix.Asker(admin, Optional.empty()));
         // refusals are events, too, and there are many here
         await().atMost(PATIENCE)
-                .untilAsserted(() -> assertThat(get(admin, "/api/v1/events?event=server_up&limit=500").body())
+                .untilAsserted(() -> assertThat(get(admin, "/api/v1/events?event=server_up&limit=500")
+                                .body())
                         .contains("orders-eu-1", "billing-1"));
     }
 
@@ -95,15 +94,19 @@ class AccessMatrixTest {
     void aTokenIsWorthWhatItsRoleIsAndNothingElse() throws Exception {
         HttpClient nobody = client(SecuredMonitor.nobody());
         new AccessMatrix(home)
-                .holdsFor(nobody, (name, role, clusters) ->
-                        new AccessMatrix.Asker(nobody, Optional.of(SecuredMonitor.token(name + "-by-token", role, clusters))));
+                .holdsFor(
+                        nobody,
+                        (name, role, clusters) -> new AccessMatrix.Asker(
+                                nobody, Optional.of(SecuredMonitor.token(name + "-by-token", role, clusters))));
     }
 
     @Test
     void everybodyGetsWhatHisRoleIsWorthAndNothingElse() throws Exception {
         new AccessMatrix(home)
-                .holdsFor(client(SecuredMonitor.nobody()), (name, role, clusters) ->
-                        new AccessMatrix.Asker(client(SecuredMonitor.person(name, role, clusters)), Optional.empty()));
+                .holdsFor(
+                        client(SecuredMonitor.nobody()),
+                        (name, role, clusters) -> new AccessMatrix.Asker(
+                                client(SecuredMonitor.person(name, role, clusters)), Optional.empty()));
         HttpClient ordersOnly = client(SecuredMonitor.person("olga", "viewer", "orders-*"));
         for (String path : List.of("/api/v1/clusters", "/api/v1/fleet", "/api/v1/events")) {
             assertThat(get(ordersOnly, path).body())
@@ -115,6 +118,61 @@ class AccessMatrixTest {
                 .contains("known: orders-eu\"")
                 .doesNotContain("billing");
         theAuditHasIt(client(SecuredMonitor.person("root", "admin", "*")));
+    }
+
+    @Test
+    void aRoleByLabelGoesByWhatWasSetByCommandAndEndsWithIt() throws Exception {
+        HttpClient lena = client(SecuredMonitor.person("lena", "viewer", "team=stock&tier=1"));
+        Map<String, String> labels = Map.of("team", "stock", "tier", "1");
+        ClusterView plain = Views.steady("stock", 1, 2);
+        try (Bus bus = new Bus(RealBusAndHistory.bus())) {
+            bus.say(ofItsNodes(Views.steady("pretender", 1, 2), labels));
+            bus.say(byCommand(plain, labels, 1));
+            bus.flush();
+            HttpClient admin = client(SecuredMonitor.person("root", "admin", "*"));
+            await().atMost(PATIENCE)
+                    .untilAsserted(() -> assertThat(get(admin, "/api/v1/clusters?label=team=stock")
+                                    .body())
+                            .contains("\"pretender\"", "\"cluster\":\"stock\""));
+            await().atMost(PATIENCE)
+                    .until(() -> get(lena, "/api/v1/clusters/stock").statusCode() == 200);
+            assertThat(get(lena, "/api/v1/clusters").body()).contains("stock").doesNotContain("pretender", "billing");
+            assertThat(get(lena, "/api/v1/clusters/pretender").statusCode()).isEqualTo(404);
+
+            bus.say(byCommand(plain, Map.of("team", "stock"), 2));
+            bus.flush();
+            await().atMost(PATIENCE)
+                    .until(() -> get(lena, "/api/v1/clusters/stock").statusCode() == 404);
+        }
+    }
+
+    private static ClusterView byCommand(ClusterView view, Map<String, String> labels, int later) {
+        return new ClusterView(
+                view.cluster(),
+                view.version() + later,
+                view.reign(),
+                view.phase(),
+                view.members(),
+                view.policy().with(StandingOrders.NONE.label(labels)));
+    }
+
+    /// As an agent.conf has them.
+    private static ClusterView ofItsNodes(ClusterView view, Map<String, String> labels) {
+        List<ClusterView.Member> members = view.members().stream()
+                .map(member -> new ClusterView.Member(
+                        member.node(),
+                        new NodeProfile(
+                                member.profile().name(),
+                                member.profile().kind(),
+                                member.profile().election(),
+                                member.profile().address(),
+                                member.profile().software(),
+                                member.profile().upstream(),
+                                labels),
+                        true,
+                        null))
+                .toList();
+        return new ClusterView(view.cluster(), view.version(), view.reign(), view.phase(), members, view.policy());
     }
 
     private void theAuditHasIt(HttpClient admin) {

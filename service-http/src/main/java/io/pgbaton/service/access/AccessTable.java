@@ -128,6 +128,9 @@ public final class AccessTable {
         AccessRole role = roleFor(request.body(), row);
         Optional<ClusterId> named = clusterIn(request.path())
                 .or(() -> Optional.ofNullable(request.body()).map(AccessRequest.Body::cluster));
+        if (named.isPresent() && caller.sees(named.get()) && changesRights(request.body())) {
+            return verdict(caller.may(role, ClusterId.FLEET), caller, role, "all clusters");
+        }
         if (named.isPresent()) {
             return decide(caller, role, named.get());
         }
@@ -140,6 +143,11 @@ public final class AccessTable {
         return caller.sees(cluster)
                 ? verdict(caller.may(role, cluster), caller, role, cluster.name())
                 : new AccessVerdict.Hidden("no cluster \"" + cluster + "\" is known to " + caller.name());
+    }
+
+    /// Grants go by labels: who sets one gives rights, as who makes a token does.
+    private static boolean changesRights(AccessRequest.@Nullable Body body) {
+        return body != null && !body.dryRun() && body.wish() instanceof Request.LabelCluster;
     }
 
     private static AccessVerdict verdict(boolean allowed, Caller caller, AccessRole role, String what) {
@@ -171,7 +179,6 @@ public final class AccessTable {
                     Request.Pause _,
                     Request.Resume _,
                     Request.Acknowledge _,
-                    Request.LabelCluster _,
                     Request.FollowUpstream _,
                     Request.CloneStandby _,
                     Request.RejoinNode _,
@@ -180,6 +187,7 @@ public final class AccessTable {
                     Request.RegisterNode _,
                     Request.UnregisterNode _,
                     Request.PromoteStandby _,
+                    Request.LabelCluster _,
                     Request.AcceptLoss _ -> ADMIN;
         };
     }

@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
 /// @param name as events and the audit call him
 /// @param proof by what he proved it, for the audit: `token 4f2a…`, `certificate 51cc…`, `provider`
 /// @param until when his login ends
-public record Caller(String name, List<Grant> grants, String proof, Instant until) {
+/// @param labels by which his grants may name clusters; asked each time, since a stream outlasts them
+public record Caller(String name, List<Grant> grants, String proof, Instant until, CommandLabels labels) {
 
     public static final String BY_CERTIFICATE = "certificate ";
 
@@ -24,6 +25,14 @@ public record Caller(String name, List<Grant> grants, String proof, Instant unti
 
     public Caller {
         grants = List.copyOf(grants);
+    }
+
+    public Caller(String name, List<Grant> grants, String proof, Instant until) {
+        this(name, grants, proof, until, CommandLabels.NONE);
+    }
+
+    public Caller with(CommandLabels known) {
+        return new Caller(name, grants, proof, until, known);
     }
 
     /// The serial number of the certificate by which he proved it; empty when it was by something else.
@@ -42,7 +51,7 @@ public record Caller(String name, List<Grant> grants, String proof, Instant unti
         return grants.stream()
                 .anyMatch(grant -> cluster.equals(ClusterId.FLEET)
                         ? grant.role().includes(role) && grant.isEverywhere()
-                        : grant.allows(role, cluster));
+                        : grant.allows(role, cluster, labels.labelsOf(cluster)));
     }
 
     public boolean maySomewhere(AccessRole role) {

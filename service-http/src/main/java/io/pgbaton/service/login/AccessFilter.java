@@ -61,7 +61,7 @@ class AccessFilter {
             exchange.next();
             return;
         }
-        Optional<Caller> caller = callerOf(exchange);
+        Optional<Caller> caller = callerOf(exchange).map(logins::amongClusters);
         caller.ifPresent(known -> exchange.put(LoginMechanism.CALLER, known));
         String rejected = exchange.get(LoginMechanism.REJECTED);
         if (rejected != null && !isOldCookie(exchange)) {

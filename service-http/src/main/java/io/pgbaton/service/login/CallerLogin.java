@@ -4,6 +4,8 @@ import io.pgbaton.credentials.LiveCredentials;
 import io.pgbaton.service.SecurityConfig;
 import io.pgbaton.service.ServiceCredentials;
 import io.pgbaton.service.access.Caller;
+import io.pgbaton.service.access.CommandLabels;
+import io.quarkus.arc.DefaultBean;
 import io.quarkus.oidc.IdTokenCredential;
 import io.quarkus.runtime.configuration.ConfigurationException;
 import io.quarkus.security.identity.SecurityIdentity;
@@ -13,6 +15,7 @@ import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.RoutingContext;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.inject.Produces;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -37,13 +40,16 @@ public class CallerLogin {
     private final boolean hasProvider;
     private final Optional<LiveCredentials> own;
     private final RoleGrants roles;
+    private final CommandLabels labels;
     private final InstantSource clock = InstantSource.system();
 
     CallerLogin(
             SecurityConfig config,
             ServiceCredentials credentials,
+            CommandLabels labels,
             @ConfigProperty(name = "quarkus.oidc.auth-server-url") Optional<String> provider) {
         this.own = credentials.own();
+        this.labels = labels;
         this.hasProvider = provider.isPresent();
         boolean isPossible = own.isPresent() || hasProvider;
         this.isOn = isPossible && config.login() != SecurityConfig.Choice.OFF;
@@ -57,6 +63,17 @@ public class CallerLogin {
         } catch (IllegalArgumentException e) {
             throw new ConfigurationException(e.getMessage());
         }
+    }
+
+    @Produces
+    @DefaultBean
+    static CommandLabels withoutClusters() {
+        return CommandLabels.NONE;
+    }
+
+    /// The same one, whose grants find clusters by their labels, too.
+    Caller amongClusters(Caller caller) {
+        return caller.with(labels);
     }
 
     /// Otherwise whoever comes may do everything.

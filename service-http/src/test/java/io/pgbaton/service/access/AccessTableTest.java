@@ -125,7 +125,6 @@ class AccessTableTest {
                 new Request.Pause("maintenance", null),
                 new Request.Resume(),
                 new Request.Acknowledge(),
-                new Request.LabelCluster(Map.of("team", "payments"), List.of()),
                 new Request.FollowUpstream(SECOND, null),
                 new Request.CloneStandby(SECOND),
                 new Request.RejoinNode(SECOND),
@@ -151,6 +150,42 @@ class AccessTableTest {
             assertThat(ask(AccessRole.OPERATOR, wish, true)).isEqualTo("A");
             assertThat(ask(AccessRole.ADMIN, wish, false)).isEqualTo("A");
         });
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "team=payments, A",
+        "team=payments&tier=1, A",
+        "'billing,tier=1', A",
+        "team=payments&tier=2, H",
+        "team=pay, H",
+        "owner=payments, H"
+    })
+    void aGrantNamesClustersByTheirLabels(String clusters, String letter) {
+        Caller caller = alice(AccessRole.ADMIN, clusters)
+                .with(cluster -> cluster.name().equals("orders") ? Map.of("team", "payments", "tier", "1") : Map.of());
+
+        assertThat(decide(Optional.of(caller), "POST", "/api/v1/clusters/orders/requests"))
+                .isEqualTo(letter);
+        assertThat(decide(Optional.of(caller), "GET", "/api/v1/clusters/stock")).isEqualTo("H");
+        assertThat(decide(Optional.of(caller), "GET", "/api/v1/audit")).isEqualTo("R");
+    }
+
+    /// Otherwise he would choose who else may order his cluster about.
+    @Test
+    void labelsAreSetByAnAdministratorOfAllClusters() {
+        Request.Wish label = new Request.LabelCluster(Map.of("team", "payments"), List.of());
+        AccessRequest request = new AccessRequest(
+                "POST",
+                "/api/v1/clusters/orders/requests",
+                new AccessRequest.Body(new ClusterId("orders"), label, false));
+
+        assertThat(ask(AccessRole.OPERATOR, label, true)).isEqualTo("A");
+        assertThat(ask(AccessRole.ADMIN, label, false)).isEqualTo("R");
+        assertThat(letter(AccessTable.decide(Optional.of(alice(AccessRole.OPERATOR, "*")), request)))
+                .isEqualTo("R");
+        assertThat(letter(AccessTable.decide(Optional.of(alice(AccessRole.ADMIN, "*")), request)))
+                .isEqualTo("A");
     }
 
     @Test

@@ -6,6 +6,7 @@ import io.pgbaton.credentials.access.AccessRole;
 import io.pgbaton.service.SecurityConfig;
 import io.pgbaton.service.ServiceCredentials;
 import io.pgbaton.service.access.Caller;
+import io.pgbaton.service.access.CommandLabels;
 import io.quarkus.security.runtime.QuarkusPrincipal;
 import io.quarkus.security.runtime.QuarkusSecurityIdentity;
 import java.nio.file.Path;
@@ -54,6 +55,7 @@ class CallerLoginTest {
         CallerLogin logins = new CallerLogin(
                 new Settings(Map.of("on-call", "operator:orders")),
                 ServiceCredentials.none(),
+                CommandLabels.NONE,
                 Optional.of("https://id.example.com"));
 
         Caller caller = logins.ofProvider(QuarkusSecurityIdentity.builder()
