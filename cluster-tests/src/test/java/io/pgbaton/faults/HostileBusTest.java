@@ -18,7 +18,7 @@ class HostileBusTest {
 
     private static final List<String> IN_VAIN = List.of("forged-records", "replayed-records");
     private static final List<String> HINDERING = List.of("hindered-failover", "lying-node");
-    private static final List<String> ROTATIONS = List.of("keys-replaced", "authority-replaced");
+    private static final List<String> ROTATIONS = List.of("keys-replaced", "authority-replaced", "password-replaced");
 
     private static Map<String, JsonNode> outcomes = Map.of();
 

@@ -6,6 +6,7 @@ import static org.apache.kafka.common.resource.ResourceType.TOPIC;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.Topic;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.id.NodeId;
@@ -35,16 +36,20 @@ class SecuredKafkaTest {
 
     private static final Duration PATIENCE = Duration.ofSeconds(90);
     private static final String AGENT = "agent";
+    private static final String FIRST = "first";
+    private static final String SECOND = "second";
 
     private final Path folder = Folders.temporary("secured");
-    private final SecuredKafka kafka = SecuredKafka.startIn(folder, AGENT);
+    private final SecuredKafka kafka = SecuredKafka.startIn(folder, AGENT, FIRST, SECOND);
 
     @BeforeAll
     void grant() {
         KafkaTopics.createAll(kafka.broker(), 4);
-        kafka.grant(AGENT, TOPIC, Topic.DECISIONS.topicName(), READ, WRITE);
-        for (Topic topic : List.of(Topic.HEARTBEATS, Topic.EVENTS, Topic.REQUESTS)) {
-            kafka.grant(AGENT, TOPIC, topic.topicName(), WRITE);
+        for (String user : List.of(AGENT, FIRST, SECOND)) {
+            kafka.grant(user, TOPIC, Topic.DECISIONS.topicName(), READ, WRITE);
+            for (Topic topic : List.of(Topic.HEARTBEATS, Topic.EVENTS, Topic.REQUESTS)) {
+                kafka.grant(user, TOPIC, topic.topicName(), WRITE);
+            }
         }
         OsUser.forServers().own(folder);
     }
@@ -105,6 +110,39 @@ class SecuredKafkaTest {
                             && Files.readString(log).contains("the decision log is read to its end"));
         } finally {
             agent.destroyForcibly();
+        }
+    }
+
+    /// As docs/security.md says. The node is alone, so that its lease rests on Kafka and nothing else.
+    @Test
+    void aPrimaryGoesOnWritingWhileItsLoginIsReplaced() throws Exception {
+        try (TestCluster cluster = new TestCluster(kafka.broker())) {
+            List<String> settings = new ArrayList<>(List.of("bus = '" + kafka.bootstrapServers() + "'", "lease = 6s"));
+            kafka.login(FIRST, SecuredKafka.PASSWORD)
+                    .forEach((name, value) -> settings.add("kafka.%s = '%s'".formatted(name, value)));
+            TestNode node = cluster.node(1, settings.toArray(String[]::new));
+            Files.setPosixFilePermissions(node.configurationFile(), PosixFilePermissions.fromString("rw-------"));
+            OsUser.forServers().own(node.configurationFile());
+            node.server.initdb("max_connections = 100");
+            cluster.firstPrimary(node);
+            node.server.execute("CREATE TABLE t (n bigint)");
+            long postmaster = node.postmasterPid();
+            Writer writer = Writer.into(node);
+
+            String jaas = "sasl.jaas.config";
+            node.reconfigure(
+                    "kafka." + jaas, kafka.login(SECOND, SecuredKafka.PASSWORD).getOrDefault(jaas, ""));
+            String before = cluster.last(1).beat().boot();
+            node.replaceAgent();
+            cluster.await(1, beat -> !beat.beat().boot().equals(before));
+            kafka.revoke(FIRST);
+
+            // of 200 ms each: two leases
+            long beats = cluster.last(1).beat().sequence() + 60;
+            cluster.await(1, beat -> beat.beat().sequence() > beats);
+            writer.awaitMore(10);
+            assertThat(node.postmasterPid()).isEqualTo(postmaster);
+            assertThat(cluster.events(1, EventKind.NODE_FENCED)).isEmpty();
         }
     }
 

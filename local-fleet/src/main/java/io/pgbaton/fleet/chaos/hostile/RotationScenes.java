@@ -3,10 +3,22 @@ package io.pgbaton.fleet.chaos.hostile;
 import io.pgbaton.fleet.FleetException;
 import io.pgbaton.fleet.ask.CliProcess;
 import io.pgbaton.fleet.chaos.Expectation;
+import io.pgbaton.fleet.folder.Secrets;
+import io.pgbaton.fleet.plan.NodePlan;
 import io.pgbaton.fleet.run.Fleet;
 import io.pgbaton.fleet.run.FleetComponent;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Properties;
 
 /// The keys of a fleet are replaced while clients write, as docs/security.md says: nobody fails over.
 final class RotationScenes {
@@ -29,7 +41,12 @@ final class RotationScenes {
                         "authority-replaced",
                         "another authority, and new certificates of it for everybody, until the old one counts no more",
                         Expectation.noFailover(NO_GAP),
-                        RotationScenes::replaceAuthority));
+                        RotationScenes::replaceAuthority),
+                new HostileScene(
+                        "password-replaced",
+                        "another password for the agents' role, by which agents and standbys log in anew",
+                        Expectation.noFailover(NO_GAP),
+                        RotationScenes::replacePassword));
     }
 
     private static void replaceKeys(AttackedFleet attacked) {
@@ -55,7 +72,9 @@ final class RotationScenes {
         type(attacked, "rotate", "authority", "use", "--now");
         type(attacked, "renew", "--now");
         // no agent is beside these: they read their certificates when they are told to, or started
-        attacked.fleet().servers().execute(attacked.fleet().plan().history(), "postgres", List.of("SELECT pg_reload_conf()"));
+        attacked.fleet()
+                .servers()
+                .execute(attacked.fleet().plan().history(), "postgres", List.of("SELECT pg_reload_conf()"));
         FleetComponent broker = FleetComponent.named(attacked.fleet(), Fleet.brokerName(1))
                 .orElseThrow(() -> new FleetException("this fleet has no broker"));
         broker.kill();
@@ -63,6 +82,80 @@ final class RotationScenes {
         attacked.await("the failover service, ready again", attacked.failover()::isReady);
         type(attacked, "rotate", "authority", "finish", "--now");
         attacked.hold(Duration.ofSeconds(20), Duration.ofSeconds(6));
+    }
+
+    /// And back again: whoever looks at this fleet knows the first one, so the sessions for it are opened before.
+    private static void replacePassword(AttackedFleet attacked) {
+        String first = attacked.fleet().secrets().superuser();
+        String second = Secrets.make().superuser();
+        List<Connection> servers = new ArrayList<>();
+        try {
+            servers.add(open(attacked, attacked.primary()));
+            for (NodePlan standby : attacked.standbys()) {
+                servers.add(open(attacked, standby));
+            }
+            try {
+                setPassword(attacked, servers.getFirst(), first, second);
+                logInAnew(attacked, servers);
+            } finally {
+                setPassword(attacked, servers.getFirst(), second, first);
+            }
+        } catch (SQLException | IOException e) {
+            throw new FleetException("the password is not replaced: " + e.getMessage(), e);
+        } finally {
+            servers.forEach(RotationScenes::close);
+        }
+    }
+
+    private static Connection open(AttackedFleet attacked, NodePlan node) throws SQLException {
+        Properties login = attacked.fleet().login().postgres(Secrets.SUPERUSER);
+        login.setProperty("socketTimeout", Long.toString(PATIENCE.toSeconds()));
+        return DriverManager.getConnection(node.jdbcUrl("postgres"), login);
+    }
+
+    private static void close(Connection server) {
+        try {
+            server.close();
+        } catch (SQLException e) {
+            // the server has closed it
+        }
+    }
+
+    /// Between the two an operator goes from host to host, for longer than a lease.
+    private static void setPassword(AttackedFleet attacked, Connection primary, String old, String next)
+            throws SQLException, IOException {
+        try (Statement sql = primary.createStatement()) {
+            sql.execute("ALTER ROLE " + Secrets.SUPERUSER + " PASSWORD '" + next + "'");
+        }
+        attacked.hold(Duration.ofSeconds(20), Duration.ofSeconds(12));
+        Path passfile = attacked.fleet().folder().passfile();
+        Files.writeString(passfile, Files.readString(passfile).replace(old, next));
+    }
+
+    /// Sessions that are open would hide that nobody knows the new one.
+    private static void logInAnew(AttackedFleet attacked, List<Connection> servers) {
+        String agents = "FROM pg_stat_activity WHERE application_name = 'pgbaton-agent'";
+        String streaming = "FROM pg_stat_replication WHERE state = 'streaming'";
+        for (Connection server : servers) {
+            awaitAnew(attacked, server, agents, 1);
+        }
+        awaitAnew(attacked, servers.getFirst(), streaming, servers.size() - 1);
+    }
+
+    private static void awaitAnew(AttackedFleet attacked, Connection server, String sessions, int least) {
+        String since = ask(server, "SELECT now()");
+        ask(server, "SELECT count(pg_terminate_backend(pid)) " + sessions);
+        String anew = "SELECT count(*) " + sessions + " AND backend_start > '" + since + "'";
+        attacked.await("logins by the new password: " + anew, () -> Integer.parseInt(ask(server, anew)) >= least);
+    }
+
+    private static String ask(Connection server, String query) {
+        try (Statement sql = server.createStatement();
+                ResultSet answer = sql.executeQuery(query)) {
+            return answer.next() ? answer.getString(1) : "";
+        } catch (SQLException e) {
+            throw new FleetException(query + " is refused: " + e.getMessage(), e);
+        }
     }
 
     /// `pgbaton security …`, as an operator types it.
