@@ -125,7 +125,7 @@ class SubscribeGuideTest {
                 folder.resolve("subscriptions.yaml"),
                 name -> "ORDERS_SECRET".equals(name) ? ReceivingHook.SECRET : "0123456789abcdef0123456789ABCDEF");
         for (String file : List.of("webhook.yaml", "alerts.yaml", "pagerduty.yaml")) {
-            assertThat(notifiers.read(file(file)).directory().endpoints())
+            assertThat(notifiers.check(file(file)).directory().endpoints())
                     .as(file)
                     .isNotEmpty();
         }

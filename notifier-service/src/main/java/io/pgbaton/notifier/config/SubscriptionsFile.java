@@ -56,8 +56,12 @@ public final class SubscriptionsFile {
     private final TargetsReader targets;
 
     public SubscriptionsFile(Path file, UnaryOperator<@Nullable String> environment) {
+        this(file, new SecretReader(environment));
+    }
+
+    private SubscriptionsFile(Path file, SecretReader secrets) {
         this.file = file;
-        this.secrets = new SecretReader(environment);
+        this.secrets = secrets;
         this.smtp = new SmtpReader(secrets);
         this.targets = new TargetsReader(Channels.readers(secrets));
     }
@@ -80,9 +84,9 @@ public final class SubscriptionsFile {
         }
     }
 
-    /// As if `yaml` stood in the file.
-    public Subscriptions read(String yaml) throws InvalidSubscriptions {
-        return read(yaml, SharedSubscriptions.NONE);
+    /// As if `yaml` stood in the file, for who may not see this host's secrets. Nobody can be told by the answer.
+    public Subscriptions check(String yaml) throws InvalidSubscriptions {
+        return new SubscriptionsFile(file, secrets.checking()).read(yaml, SharedSubscriptions.NONE);
     }
 
     private Subscriptions read(String yaml, SharedSubscriptions shared) throws InvalidSubscriptions {

@@ -41,7 +41,7 @@ public record Operations(
     /// Reads `yaml` as if it stood in the file. The complaint has no file name: it is the asker's.
     public Checked check(String yaml) throws InvalidSubscriptions {
         try {
-            Subscriptions read = shared.watch().file().read(yaml);
+            Subscriptions read = shared.watch().file().check(yaml);
             return new Checked(
                     read.routing().subscriptions().size(),
                     read.directory().endpoints().size());

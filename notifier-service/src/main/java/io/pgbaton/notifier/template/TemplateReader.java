@@ -23,10 +23,14 @@ public final class TemplateReader {
 
     /// References to secrets are followed now, everything else when something is told.
     public Template read(Section section, String text) throws InvalidSubscriptions {
-        Template template = new Template(secrets.filledIn(section, text));
-        Optional<String> problem = template.problem();
+        // a complaint repeats what it is about, so it is about what was written and not about what that leads to
+        Optional<String> problem = new Template(SecretReader.withoutReferences(text)).problem();
         if (problem.isPresent()) {
             throw section.wrong(problem.get());
+        }
+        Template template = new Template(secrets.filledIn(section, text));
+        if (template.problem().isPresent()) {
+            throw section.wrong("a secret that this refers to has ${…} in it, which would be filled in");
         }
         return template;
     }

@@ -14,7 +14,7 @@ class UnprotectedReceiversTest {
 
     private static EndpointDirectory directory(String tls, String mailHost) throws Exception {
         return new SubscriptionsFile(Path.of("subscriptions.yaml"), ENVIRONMENT::get)
-                .read("""
+                .check("""
                         smtp: {host: %s, tls: %s, from: pgbaton@example.com}
                         subscriptions:
                           - name: all

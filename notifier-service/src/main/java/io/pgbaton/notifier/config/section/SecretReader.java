@@ -6,9 +6,12 @@ import io.pgbaton.notifier.endpoint.Secret;
 import io.pgbaton.notifier.matching.Glob;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
@@ -21,18 +24,31 @@ public final class SecretReader {
 
     private static final Pattern REFERENCE = Pattern.compile("\\$\\{(env|file):([^{}]+)}");
 
+    /// Far more than a key, or all authorities that a host knows.
+    private static final int MOST_BYTES = 1 << 20;
+
     private final UnaryOperator<@Nullable String> environment;
     private final Predicate<String> lent;
     private final KnownSecrets known;
+    /// The files that the notifier's own subscriptions have named.
+    private final Set<String> ownFiles;
+    private final boolean onlyChecks;
 
     public SecretReader(UnaryOperator<@Nullable String> environment) {
-        this(environment, _ -> true, new KnownSecrets());
+        this(environment, _ -> true, new KnownSecrets(), ConcurrentHashMap.newKeySet(), false);
     }
 
-    private SecretReader(UnaryOperator<@Nullable String> environment, Predicate<String> lent, KnownSecrets known) {
+    private SecretReader(
+            UnaryOperator<@Nullable String> environment,
+            Predicate<String> lent,
+            KnownSecrets known,
+            Set<String> ownFiles,
+            boolean onlyChecks) {
         this.environment = environment;
         this.lent = lent;
         this.known = known;
+        this.ownFiles = ownFiles;
+        this.onlyChecks = onlyChecks;
     }
 
     /// For what did not come with the file: it gets at these variables and files only, and at nothing outside the
@@ -40,10 +56,20 @@ public final class SecretReader {
     public SecretReader lending(List<Glob> names) {
         return new SecretReader(
                 environment,
-                name -> !name.startsWith("/")
-                        && !name.contains("..")
-                        && names.stream().anyMatch(glob -> glob.matches(name)),
-                known);
+                name -> isInFolder(name) && names.stream().anyMatch(glob -> glob.matches(name)),
+                known,
+                ownFiles,
+                onlyChecks);
+    }
+
+    /// For a text that somebody only wants checked. It opens no file outside the folder but those that the notifier
+    /// uses anyway, puts no secret into a text, where it could be compared with a guess, and leaves no trace here.
+    public SecretReader checking() {
+        return new SecretReader(environment, lent, new KnownSecrets(), Set.copyOf(ownFiles), true);
+    }
+
+    private static boolean isInFolder(String name) {
+        return !name.startsWith("/") && !name.contains("..");
     }
 
     private void demandLent(Section section, String name) throws InvalidSubscriptions {
@@ -94,15 +120,30 @@ public final class SecretReader {
         StringBuilder filled = new StringBuilder();
         Matcher reference = REFERENCE.matcher(text);
         while (reference.find()) {
-            reference.appendReplacement(filled, Matcher.quoteReplacement(value(section, reference)));
+            String value = value(section, reference);
+            reference.appendReplacement(filled, onlyChecks ? "" : Matcher.quoteReplacement(value));
         }
         return reference.appendTail(filled).toString();
     }
 
+    /// The text as far as it may be shown.
+    public static String withoutReferences(String text) {
+        return REFERENCE.matcher(text).replaceAll("…");
+    }
+
     private String value(Section section, Matcher reference) throws InvalidSubscriptions {
         String value = looked(section, reference);
-        known.add(value);
+        remember(section, value);
         return value;
+    }
+
+    private void remember(Section section, String secret) throws InvalidSubscriptions {
+        try {
+            known.add(secret);
+        } catch (IllegalArgumentException _) {
+            // its message has the secret in it
+            throw section.wrong("what this refers to begins like an address, and is none");
+        }
     }
 
     private String looked(Section section, Matcher reference) throws InvalidSubscriptions {
@@ -121,7 +162,9 @@ public final class SecretReader {
     /// The lines of a file, without empty ones and comments.
     public List<String> lines(Section section) throws InvalidSubscriptions {
         List<String> lines = lines(section, section.text());
-        lines.forEach(known::add);
+        for (String line : lines) {
+            remember(section, line);
+        }
         return lines;
     }
 
@@ -144,11 +187,21 @@ public final class SecretReader {
 
     private String content(Section section, String file) throws InvalidSubscriptions {
         demandLent(section, file);
+        if (!onlyChecks) {
+            ownFiles.add(file);
+        } else if (!isInFolder(file) && !ownFiles.contains(file)) {
+            throw section.wrong("a check does not open " + file + ": only files beside the notifier's subscriptions,"
+                    + " and those that these name already");
+        }
         Path folder = section.file().toAbsolutePath().getParent();
-        Path named = Path.of(file);
         try {
-            return ByteOrderMark.without(Files.readString(folder == null ? named : folder.resolve(named)));
-        } catch (IOException e) {
+            Path path = folder == null ? Path.of(file) : folder.resolve(file);
+            // a device or a pipe may never end
+            if (Files.size(path) > MOST_BYTES || !Files.isRegularFile(path)) {
+                throw section.wrong("the file " + file + " is not a plain file of 1 MiB at most");
+            }
+            return ByteOrderMark.without(Files.readString(path));
+        } catch (IOException | InvalidPathException e) {
             throw section.wrong("the file " + file + " cannot be read");
         }
     }
