@@ -98,7 +98,12 @@ public record Alertmanager(String name, HttpAddress address, Map<String, String>
 
     private Map<String, String> labelsOf(Notice notice) {
         Map<String, String> all = new TreeMap<>(labels);
-        all.putAll(AlertLabels.of(notice));
+        // what every alert is to have counts before what its cluster has
+        AlertLabels.of(notice).forEach((label, value) -> {
+            if (AlertLabels.NAMES.contains(label) || !labels.containsKey(label)) {
+                all.put(label, value);
+            }
+        });
         return all;
     }
 

@@ -68,16 +68,24 @@ record SharedSilence(String id, boolean isOver, Silence silence, String madeFrom
         return silence.id().startsWith(PREFIX);
     }
 
-    /// Whether it can cover an alert of ours, all of which have `labels` besides their own.
+    /// Whether it can cover an alert of ours, all of which have `labels` besides their own. Any other label may be one
+    /// of a cluster: that is taken to be meant when it names our alerts, and not for all that others have silenced.
     boolean concerns(Map<String, String> labels) {
-        return silence.scope().labels().stream()
-                .allMatch(matcher -> AlertLabels.NAMES.contains(matcher.name()) || matcher.matches(labels));
+        List<LabelMatcher> matchers = silence.scope().labels();
+        boolean namesOurs = matchers.stream()
+                .anyMatch(matcher -> matcher.name().equals(AlertLabels.NAME)
+                        && matcher.isEqual()
+                        && matcher.value().contains(AlertLabels.OURS));
+        return matchers.stream()
+                .allMatch(matcher -> AlertLabels.NAMES.contains(matcher.name())
+                        || matcher.matches(labels)
+                        || (namesOurs && !labels.containsKey(matcher.name())));
     }
 
-    /// The same as it counts here: what all of our alerts have is no condition.
-    Silence counting() {
+    /// The same as it counts here: what all of our alerts have, `labels`, is no condition.
+    Silence counting(Map<String, String> labels) {
         List<LabelMatcher> conditions = silence.scope().labels().stream()
-                .filter(matcher -> AlertLabels.NAMES.contains(matcher.name()))
+                .filter(matcher -> AlertLabels.NAMES.contains(matcher.name()) || !labels.containsKey(matcher.name()))
                 .toList();
         return new Silence(
                 silence.id(),

@@ -60,14 +60,14 @@ record SilenceExchange(List<Silence> here, List<SharedSilence> there, Map<String
             return known.filter(silence -> !silence.isOver(now)).map(silence -> new End(silence.id()));
         }
         if (known.isEmpty()) {
-            return theirs.concerns(labels) ? Optional.of(new Adopt(theirs.counting())) : Optional.empty();
+            return theirs.concerns(labels) ? Optional.of(new Adopt(theirs.counting(labels))) : Optional.empty();
         }
         Instant until = theirs.silence().until();
         if (known.get().isOver(now)) {
             return Optional.of(new Expire(theirs.id()));
         }
         boolean isSame = Duration.between(known.get().until(), until).abs().compareTo(SAME) <= 0;
-        return isSame ? Optional.empty() : Optional.of(new Adopt(theirs.counting()));
+        return isSame ? Optional.empty() : Optional.of(new Adopt(theirs.counting(labels)));
     }
 
     /// One of ours that is there: it goes with its original, and one is enough.

@@ -117,7 +117,7 @@ public final class SubscriptionsFile {
             throw root.at("smtp").wrong("mail is wanted and there is no server: host and from are needed");
         }
         return new Subscriptions(
-                new Routing(List.copyOf(subscriptions.values())),
+                new Routing(List.copyOf(subscriptions.values()), reader.labels()),
                 new EndpointDirectory(endpoints, server, page(root.at("page"))),
                 root.at(ACKNOWLEDGE).isThere() ? MatchReader.globs(root.at(ACKNOWLEDGE)) : List.of(),
                 secrets.known(),

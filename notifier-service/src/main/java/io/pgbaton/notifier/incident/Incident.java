@@ -19,9 +19,9 @@ public record Incident(String id, IncidentKey key, Status status, Course course,
         }
     }
 
-    /// `since` it began, when it was `over` last, how many `times` it came, the event that it was `begunBy`, and up to
-    /// which one all this is known.
-    public record Course(Instant since, @Nullable Instant over, int times, String begunBy, EventPosition known) {}
+    /// `since` it began, when it was `over` last, how many `times` it came, what it began as, and up to
+    /// which event all this is known.
+    public record Course(Instant since, @Nullable Instant over, int times, Outset outset, EventPosition known) {}
 
     public boolean isOver() {
         return status == Status.RESOLVED;

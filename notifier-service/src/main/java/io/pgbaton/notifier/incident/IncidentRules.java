@@ -23,7 +23,7 @@ public record IncidentRules(Duration grace, Duration settle) {
             return new Step(notice.as(Turn.PASSES, ""), Optional.empty());
         }
         if (incident != null && isKnown(position, incident)) {
-            return new Step(notice.as(again(notice, incident), incident.id()), Optional.empty());
+            return new Step(about(notice, again(notice, incident), incident), Optional.empty());
         }
         return switch (notice.turn()) {
             case OPENS, UPDATES, ESCALATES, PASSES -> begin(notice, incident, position, now);
@@ -43,20 +43,19 @@ public record IncidentRules(Duration grace, Duration settle) {
         if (notice.turn() != Turn.OPENS) {
             return notice.turn();
         }
-        return notice.event().id().equals(incident.course().begunBy()) ? Turn.OPENS : Turn.UPDATES;
+        return notice.event().id().equals(incident.course().outset().event()) ? Turn.OPENS : Turn.UPDATES;
     }
 
     private Step begin(Notice notice, @Nullable Incident known, EventPosition position, Instant now) {
         if (known == null || (known.isOver() && isSettled(known, now))) {
             String id = StableId.of("inc_", notice.key().text(), notice.event().id());
-            Incident.Course course =
-                    new Incident.Course(now, null, 1, notice.event().id(), position);
+            Incident.Course course = new Incident.Course(now, null, 1, Outset.of(notice.event(), notice.labels()), position);
             return step(
                     notice, Turn.OPENS, new Incident(id, notice.key(), Incident.Status.OPEN, course, notice.event()));
         }
         Incident.Course before = known.course();
         Incident.Course course = new Incident.Course(
-                before.since(), null, before.times() + (known.isOver() ? 1 : 0), before.begunBy(), position);
+                before.since(), null, before.times() + (known.isOver() ? 1 : 0), before.outset(), position);
         Incident.Status status = known.isOver() ? Incident.Status.OPEN : known.status();
         return step(notice, Turn.UPDATES, new Incident(known.id(), known.key(), status, course, notice.event()));
     }
@@ -66,7 +65,7 @@ public record IncidentRules(Duration grace, Duration settle) {
             return new Step(notice.as(Turn.PASSES, ""), Optional.empty());
         }
         Incident.Course before = known.course();
-        Incident.Course course = new Incident.Course(before.since(), now, before.times(), before.begunBy(), position);
+        Incident.Course course = new Incident.Course(before.since(), now, before.times(), before.outset(), position);
         return step(
                 notice,
                 Turn.RESOLVES,
@@ -80,7 +79,7 @@ public record IncidentRules(Duration grace, Duration settle) {
         }
         Incident.Course before = known.course();
         Incident.Course course =
-                new Incident.Course(before.since(), before.over(), before.times(), before.begunBy(), position);
+                new Incident.Course(before.since(), before.over(), before.times(), before.outset(), position);
         // what is wrong is still what the event before said
         return step(
                 notice,
@@ -89,7 +88,11 @@ public record IncidentRules(Duration grace, Duration settle) {
     }
 
     private static Step step(Notice notice, Turn turn, Incident next) {
-        return new Step(notice.as(turn, next.id()), Optional.of(next));
+        return new Step(about(notice, turn, next), Optional.of(next));
+    }
+
+    private static Notice about(Notice notice, Turn turn, Incident incident) {
+        return notice.as(turn, incident.id()).from(incident.course().outset());
     }
 
     private boolean isSettled(Incident incident, Instant now) {

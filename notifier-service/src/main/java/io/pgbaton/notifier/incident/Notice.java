@@ -6,10 +6,15 @@ import io.pgbaton.contracts.Severity;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /// An event and what it means for the incident it is about. `incident` is that one's id; empty when it is about
-/// none, or when nobody knows what was open.
-public record Notice(ClusterEvent event, Turn turn, IncidentKey key, String incident) {
+/// none, or when nobody knows what was open. `outset` is null until somebody has looked what that began as.
+public record Notice(ClusterEvent event, Turn turn, IncidentKey key, String incident, @Nullable Outset outset) {
+
+    public Notice(ClusterEvent event, Turn turn, IncidentKey key, String incident) {
+        this(event, turn, key, incident, null);
+    }
 
     /// By the event alone, without knowing what is open.
     public static Notice of(ClusterEvent event) {
@@ -36,7 +41,12 @@ public record Notice(ClusterEvent event, Turn turn, IncidentKey key, String inci
 
     /// The same event, as what is open has it.
     public Notice as(Turn known, String of) {
-        return known == Turn.PASSES ? passing(event) : new Notice(event, known, key, of);
+        return known == Turn.PASSES ? passing(event) : new Notice(event, known, key, of, outset);
+    }
+
+    /// About something that began so.
+    public Notice from(Outset known) {
+        return new Notice(event, turn, key, incident, known);
     }
 
     /// With the labels that events about the same thing had: whoever heard by them that it began hears that it
@@ -47,7 +57,7 @@ public record Notice(ClusterEvent event, Turn turn, IncidentKey key, String inci
         }
         Map<String, String> labels = new HashMap<>(before);
         labels.putAll(event.labels());
-        return new Notice(event.labelled(labels), turn, key, incident);
+        return new Notice(event.labelled(labels), turn, key, incident, outset);
     }
 
     public Optional<IncidentKind> kind() {
@@ -57,5 +67,10 @@ public record Notice(ClusterEvent event, Turn turn, IncidentKey key, String inci
     /// The incident's, whatever its single events are worth; an event's own when it is about none.
     public Severity severity() {
         return kind().map(IncidentKind::severity).orElse(event.outcome().severity());
+    }
+
+    /// The cluster's: the same for as long as the incident lasts.
+    public Map<String, String> labels() {
+        return outset == null ? event.labels() : outset.labels();
     }
 }

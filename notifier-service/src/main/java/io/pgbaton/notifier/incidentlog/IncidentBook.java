@@ -11,7 +11,9 @@ import io.pgbaton.notifier.incident.Incident;
 import io.pgbaton.notifier.incident.IncidentKey;
 import io.pgbaton.notifier.incident.IncidentRules;
 import io.pgbaton.notifier.incident.Notice;
+import io.pgbaton.notifier.incident.Outset;
 import io.pgbaton.notifier.incident.Turn;
+import io.pgbaton.notifier.route.ClusterLabels;
 import io.pgbaton.notifier.route.Routing;
 import java.time.Duration;
 import java.time.Instant;
@@ -52,21 +54,26 @@ public final class IncidentBook {
     public record Around(Optional<Incident> incident, List<Incident> open, boolean heard) {}
 
     /// What each event turns out to mean, in their order; the same again when it is read again.
-    public synchronized List<Notice> read(List<ReceivedRecord> records, Instant now) {
+    public synchronized List<Notice> read(List<ReceivedRecord> records, ClusterLabels labels, Instant now) {
         lookUp(records.stream()
                 .flatMap(received -> received.event().stream())
                 .map(ClusterEvent::cluster)
                 .collect(Collectors.toSet()));
         List<Notice> notices = new ArrayList<>();
         for (ReceivedRecord received : records) {
-            received.event().ifPresent(event -> notices.add(read(event, received.position(), now)));
+            received.event().ifPresent(event -> notices.add(read(said(event, labels), received.position(), now)));
         }
         save();
         return notices;
     }
 
-    private Notice read(ClusterEvent event, EventPosition position, Instant now) {
+    /// What may open an incident brings the labels that it is to keep.
+    private static Notice said(ClusterEvent event, ClusterLabels labels) {
         Notice said = Notice.of(event);
+        return said.turn() == Turn.OPENS ? said.from(Outset.of(event, labels.of(event))) : said;
+    }
+
+    private Notice read(Notice said, EventPosition position, Instant now) {
         IncidentRules.Step step = rules.apply(said, Optional.ofNullable(remembered.get(said.key())), position, now);
         step.incident().ifPresent(incident -> {
             unsaved.put(incident.key(), incident);

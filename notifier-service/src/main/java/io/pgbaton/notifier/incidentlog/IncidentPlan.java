@@ -23,7 +23,7 @@ public record IncidentPlan(IncidentBook incidents, SilenceBook silences, Inciden
 
     @Override
     public List<List<QueuedDelivery>> of(List<ReceivedRecord> records, Instant now) {
-        Iterator<Notice> notices = incidents.read(records, now).iterator();
+        Iterator<Notice> notices = incidents.read(records, routing.get().labels(), now).iterator();
         List<List<QueuedDelivery>> planned = new ArrayList<>();
         for (ReceivedRecord received : records) {
             received.event().ifPresent(event -> silences.read(event, now));

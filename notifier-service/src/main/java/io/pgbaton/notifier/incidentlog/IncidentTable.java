@@ -1,36 +1,27 @@
 package io.pgbaton.notifier.incidentlog;
 
-import io.pgbaton.contracts.ClusterEvent;
 import io.pgbaton.contracts.id.ClusterId;
-import io.pgbaton.contracts.json.JsonCodec;
 import io.pgbaton.notifier.delivery.Target;
 import io.pgbaton.notifier.deliverylog.Database;
 import io.pgbaton.notifier.deliverylog.LogUnavailable;
-import io.pgbaton.notifier.incident.EventPosition;
 import io.pgbaton.notifier.incident.Incident;
-import io.pgbaton.notifier.incident.IncidentKey;
-import java.nio.charset.StandardCharsets;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
-import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.OffsetDateTime;
-import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /// The table of incidents.
 public final class IncidentTable {
 
     private static final String UPSERT = """
             INSERT INTO notifier.incidents AS i
-                (id, cluster, what, about, status, since, over, times, begun_by, bus_partition, bus_offset, event)
-            VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?::jsonb)
+                (id, cluster, what, about, status, since, over, times, begun_by, bus_partition, bus_offset, event,
+                 severity, labels)
+            VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?::jsonb, ?, ?::jsonb)
             ON CONFLICT (id) DO UPDATE SET status = excluded.status, over = excluded.over, times = excluded.times,
                 bus_partition = excluded.bus_partition, bus_offset = excluded.bus_offset, event = excluded.event,
                 changed = now()
@@ -56,7 +47,7 @@ public final class IncidentTable {
                     ORDER BY cluster, what, about, since DESC, bus_offset DESC
                     """)) {
                 select.setArray(1, connection.createArrayOf("text", clusters));
-                return read(select);
+                return IncidentRows.read(select);
             }
         });
     }
@@ -71,7 +62,7 @@ public final class IncidentTable {
                     """)) {
                 select.setString(1, target.kind());
                 select.setString(2, target.name());
-                return read(select);
+                return IncidentRows.read(select);
             }
         });
     }
@@ -83,7 +74,7 @@ public final class IncidentTable {
                     "SELECT * FROM notifier.incidents WHERE ? OR status <> 'resolved' ORDER BY since DESC LIMIT ?")) {
                 select.setBoolean(1, also);
                 select.setInt(2, most);
-                return read(select);
+                return IncidentRows.read(select);
             }
         });
     }
@@ -93,7 +84,7 @@ public final class IncidentTable {
             try (PreparedStatement select =
                     connection.prepareStatement("SELECT * FROM notifier.incidents WHERE id = ?")) {
                 select.setString(1, id);
-                return read(select).stream().findFirst();
+                return IncidentRows.read(select).stream().findFirst();
             }
         });
     }
@@ -121,7 +112,7 @@ public final class IncidentTable {
                 try (ResultSet row = select.executeQuery()) {
                     while (row.next()) {
                         heard |= row.getBoolean("heard");
-                        read(row).ifPresent(incidents::add);
+                        IncidentRows.read(row).ifPresent(incidents::add);
                     }
                 }
                 return new Known(incidents, heard);
@@ -143,7 +134,7 @@ public final class IncidentTable {
                 select.setString(2, subscription);
                 try (ResultSet row = select.executeQuery()) {
                     return row.next()
-                            ? Optional.of(Optional.ofNullable(time(row, "told")).orElse(Instant.MAX))
+                            ? Optional.of(Optional.ofNullable(IncidentRows.time(row, "told")).orElse(Instant.MAX))
                             : Optional.empty();
                 }
             }
@@ -157,7 +148,7 @@ public final class IncidentTable {
                 // nobody waits for the disk: what a crash of the server takes is known here still
                 soon.execute();
                 for (Incident incident : incidents) {
-                    bind(upsert, incident);
+                    IncidentRows.bind(upsert, incident);
                     upsert.addBatch();
                 }
                 return upsert.executeBatch().length;
@@ -185,56 +176,5 @@ public final class IncidentTable {
                 return delete.executeUpdate();
             }
         });
-    }
-
-    private static void bind(PreparedStatement row, Incident incident) throws SQLException {
-        Incident.Course course = incident.course();
-        row.setString(1, incident.id());
-        row.setString(2, incident.key().cluster().name());
-        row.setString(3, incident.key().what());
-        row.setString(4, incident.key().about());
-        row.setString(5, incident.status().wireName());
-        row.setObject(6, course.since().atOffset(ZoneOffset.UTC));
-        row.setObject(7, course.over() == null ? null : course.over().atOffset(ZoneOffset.UTC));
-        row.setInt(8, course.times());
-        row.setString(9, course.begunBy());
-        row.setInt(10, course.known().partition());
-        row.setLong(11, course.known().offset());
-        row.setString(
-                12, new String(JsonCodec.write(incident.latest()), StandardCharsets.UTF_8).replace("\\u0000", ""));
-    }
-
-    private static List<Incident> read(PreparedStatement select) throws SQLException {
-        List<Incident> incidents = new ArrayList<>();
-        try (ResultSet row = select.executeQuery()) {
-            while (row.next()) {
-                read(row).ifPresent(incidents::add);
-            }
-        }
-        return incidents;
-    }
-
-    /// Empty for a row whose event this version cannot read any more.
-    private static Optional<Incident> read(ResultSet row) throws SQLException {
-        byte[] json = row.getString("event").getBytes(StandardCharsets.UTF_8);
-        if (!(JsonCodec.read(json, ClusterEvent.class) instanceof JsonCodec.Known<ClusterEvent>(ClusterEvent event))) {
-            return Optional.empty();
-        }
-        return Optional.of(new Incident(
-                row.getString("id"),
-                new IncidentKey(new ClusterId(row.getString("cluster")), row.getString("what"), row.getString("about")),
-                Incident.Status.valueOf(row.getString("status").toUpperCase(Locale.ROOT)),
-                new Incident.Course(
-                        row.getObject("since", OffsetDateTime.class).toInstant(),
-                        time(row, "over"),
-                        row.getInt("times"),
-                        row.getString("begun_by"),
-                        new EventPosition(row.getInt("bus_partition"), row.getLong("bus_offset"))),
-                event));
-    }
-
-    private static @Nullable Instant time(ResultSet row, String column) throws SQLException {
-        OffsetDateTime time = row.getObject(column, OffsetDateTime.class);
-        return time == null ? null : time.toInstant();
     }
 }

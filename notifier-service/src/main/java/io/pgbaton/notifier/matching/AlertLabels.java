@@ -17,7 +17,7 @@ public final class AlertLabels {
     private static final String SEVERITY = "severity";
     private static final String ABOUT = "about";
 
-    /// Those that an alert of ours may have.
+    /// Those that an alert of ours may have besides the labels of its cluster, which never stand in their place.
     public static final Set<String> NAMES = Set.of(NAME, CLUSTER, SEVERITY, ABOUT);
 
     /// What the names of all of pgbaton's alerts begin with, also of those by Prometheus's rules.
@@ -26,7 +26,8 @@ public final class AlertLabels {
     private AlertLabels() {}
 
     public static Map<String, String> of(Notice notice) {
-        Map<String, String> labels = new TreeMap<>();
+        Map<String, String> labels = new TreeMap<>(notice.labels());
+        labels.keySet().removeAll(NAMES);
         labels.put(NAME, alertName(notice.key().what()));
         labels.put(CLUSTER, notice.event().cluster().name());
         labels.put(SEVERITY, Wording.level(notice.severity()));

@@ -7,6 +7,7 @@ import io.pgbaton.notifier.delivery.Target;
 import io.pgbaton.notifier.dispatch.Courier;
 import io.pgbaton.notifier.incident.IncidentKind;
 import io.pgbaton.notifier.incident.Notice;
+import io.pgbaton.notifier.incident.Outset;
 import io.pgbaton.notifier.incident.Turn;
 import io.pgbaton.notifier.incidentlog.IncidentBook;
 import io.pgbaton.notifier.incidentlog.SharedAlerts;
@@ -72,14 +73,37 @@ public final class PageDesk implements Courier {
         if (knowsTheEnd(delivery)) {
             return new AttemptOutcome.Withheld("told already that it is over, with others");
         }
-        return switch (judged(delivery)) {
-            case Verdict.Tell _ -> delivery.target().isForPeople() ? tell(delivery) : courier.deliver(delivery);
+        Judged judged = judged(delivery);
+        return switch (judged.verdict) {
+            case Verdict.Tell _ ->
+                delivery.target().isForPeople() ? tell(judged.delivery) : courier.deliver(judged.delivery);
             case Verdict.Later(Instant at, String why) -> new AttemptOutcome.Postponed(at, why);
             case Verdict.Never(String why) -> new AttemptOutcome.Withheld(why);
         };
     }
 
-    private Verdict judge(Delivery delivery) {
+    /// A delivery with what is known of its incident, and whether it is told.
+    private record Judged(Delivery delivery, Verdict verdict) {}
+
+    private Judged judge(Delivery due) {
+        IncidentBook.Around around = incidents.around(due);
+        Delivery delivery = withOutset(due, around);
+        return new Judged(delivery, judge(delivery, around));
+    }
+
+    /// The log keeps the event alone; what its incident began as stands with that.
+    private Delivery withOutset(Delivery due, IncidentBook.Around around) {
+        Notice notice = due.notice();
+        if (isDigest(due) || (notice.outset() != null && around.incident().isEmpty())) {
+            return due;
+        }
+        Outset outset = around.incident()
+                .map(incident -> incident.course().outset())
+                .orElseGet(() -> Outset.of(due.event(), routing.get().labels().of(due.event())));
+        return new Delivery(due.id(), notice.from(outset), due.subscription(), due.target());
+    }
+
+    private Verdict judge(Delivery delivery, IncidentBook.Around around) {
         Instant now = clock.instant();
         Instant hour = routing.get().hour(delivery, now);
         boolean wakes =
@@ -87,7 +111,6 @@ public final class PageDesk implements Courier {
         if (hour.isAfter(now) && delivery.target().isForPeople() && wakes) {
             return new Verdict.Later(hour, "outside the hours of " + delivery.subscription());
         }
-        IncidentBook.Around around = incidents.around(delivery);
         IncidentFacts.Hearing hearing =
                 around.heard() ? IncidentFacts.Hearing.HEARD : routing.get().missed(delivery);
         IncidentFacts situation = new IncidentFacts(around.incident(), around.open(), hearing, silences.inForce());
@@ -101,7 +124,7 @@ public final class PageDesk implements Courier {
                 : verdict;
     }
 
-    private Verdict judged(Delivery delivery) {
+    private Judged judged(Delivery delivery) {
         onTheWay.computeIfAbsent(delivery.target(), _ -> new AtomicInteger()).incrementAndGet();
         try {
             return judge(delivery);

@@ -61,7 +61,7 @@ public final class Reminders {
     }
 
     private static Notice notice(Incident incident) {
-        return new Notice(incident.latest(), Turn.UPDATES, incident.key(), incident.id());
+        return new Notice(incident.latest(), Turn.UPDATES, incident.key(), incident.id(), incident.course().outset());
     }
 
     private static List<Notice> concerning(Target target, List<Notice> open, Subscriptions subscriptions) {

@@ -30,14 +30,15 @@ public record ClusterLabels(List<Labelled> all) {
         return labels;
     }
 
-    /// Whether the cluster of an event has all of these, by what is said here or by the event itself. What is
-    /// said here counts before.
-    public boolean has(ClusterEvent event, Map<String, String> wanted) {
-        if (wanted.isEmpty()) {
-            return true;
-        }
+    /// Those of an event's cluster, by what is said here or by the event itself. What is said here counts before.
+    public Map<String, String> of(ClusterEvent event) {
         Map<String, String> labels = new HashMap<>(event.labels());
         labels.putAll(of(event.cluster()));
-        return labels.entrySet().containsAll(wanted.entrySet());
+        return labels;
+    }
+
+    /// Whether the cluster of an event has all of these.
+    public boolean has(ClusterEvent event, Map<String, String> wanted) {
+        return wanted.isEmpty() || of(event).entrySet().containsAll(wanted.entrySet());
     }
 }

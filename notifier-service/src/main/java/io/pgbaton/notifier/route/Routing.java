@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /// The deliveries an event makes.
-public record Routing(List<Subscription> subscriptions) {
+public record Routing(List<Subscription> subscriptions, ClusterLabels labels) {
 
     /// Where a `delivery_exhausted` event names the target that could not be reached.
     public static final String FAILED_TARGET = "target";
@@ -23,6 +23,10 @@ public record Routing(List<Subscription> subscriptions) {
 
     /// Likewise for who is told instead of somebody else.
     private static final String INSTEAD = " (instead)";
+
+    public Routing(List<Subscription> subscriptions) {
+        this(subscriptions, ClusterLabels.NONE);
+    }
 
     public Routing {
         subscriptions = List.copyOf(subscriptions);

@@ -89,4 +89,15 @@ class AlertmanagerTest {
         assertThat(Instant.parse(refused.get("endsAt").asText()))
                 .isBetween(ContractServer.NOW, ContractServer.NOW.plusSeconds(3600));
     }
+
+    @Test
+    void anAlertHasTheLabelsOfItsClusterWhereItHasNoneOfThatName() throws Exception {
+        JsonNode lost = told(Events.of(EventKind.FAILOVER_STARTED, "orders", "primary n1 is lost")
+                .labelled(Map.of("tier", "1", "team", "shop", "severity", "low", "about", "money")));
+
+        assertThat(lost.at("/labels/tier").asText()).isEqualTo("1");
+        assertThat(lost.at("/labels/team").asText()).isEqualTo("payments");
+        assertThat(lost.at("/labels/severity").asText()).isEqualTo("critical");
+        assertThat(lost.at("/labels").has("about")).isFalse();
+    }
 }

@@ -84,11 +84,11 @@ class SilenceExchangeTest {
 
         List<SilenceExchange.Change> changes = changes(List.of(), silence);
 
-        assertThat(changes).containsExactly(new SilenceExchange.Adopt(silence.counting()));
-        assertThat(silence.counting().scope().labels()).containsExactly(cluster);
-        assertThat(silence.counting().covers(Notice.of(Events.failover("orders")), NOW))
+        assertThat(changes).containsExactly(new SilenceExchange.Adopt(silence.counting(OWN)));
+        assertThat(silence.counting(OWN).scope().labels()).containsExactly(cluster);
+        assertThat(silence.counting(OWN).covers(Notice.of(Events.failover("orders")), NOW))
                 .isTrue();
-        assertThat(silence.counting().covers(Notice.of(Events.failover("billing")), NOW))
+        assertThat(silence.counting(OWN).covers(Notice.of(Events.failover("billing")), NOW))
                 .isFalse();
         assertThat(changes(List.of(), theirs("active", LATER, cluster, LabelMatcher.equal("job", "node"))))
                 .as("no alert of ours has a job")
@@ -96,9 +96,22 @@ class SilenceExchangeTest {
     }
 
     @Test
+    void aConditionOnALabelOfClustersCountsHere() {
+        Notice first = Notice.of(Events.failover("orders").labelled(Map.of("tier", "1")));
+        Notice other = Notice.of(Events.failover("billing"));
+        SharedSilence its = theirs(
+                "active", LATER, LabelMatcher.equal("alertname", "PgbatonPrimaryLost"), LabelMatcher.equal("tier", "1"));
+        SharedSilence rest = theirs("active", LATER, new LabelMatcher("tier", "1", false, false));
+
+        assertThat(changes(List.of(), its)).containsExactly(new SilenceExchange.Adopt(its.counting(OWN)));
+        assertThat(List.of(first, other)).filteredOn(each -> its.counting(OWN).covers(each, NOW)).containsExactly(first);
+        assertThat(List.of(first, other)).filteredOn(each -> rest.counting(OWN).covers(each, NOW)).containsExactly(other);
+    }
+
+    @Test
     void oneOfTheirsEndsWithItsOriginalAndMayBeEndedHere() {
         SharedSilence silence = theirs("active", LATER, LabelMatcher.equal("cluster", "orders"));
-        Silence known = silence.counting();
+        Silence known = silence.counting(OWN);
         Silence ended = new Silence(known.id(), known.scope(), known.from(), NOW, known.because());
 
         assertThat(changes(List.of(known), silence)).isEmpty();

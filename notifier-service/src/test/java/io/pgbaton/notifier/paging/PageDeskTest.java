@@ -31,6 +31,7 @@ import io.pgbaton.notifier.incidentlog.SharedAlerts;
 import io.pgbaton.notifier.incidentlog.SilenceBook;
 import io.pgbaton.notifier.incidentlog.SilenceTable;
 import io.pgbaton.notifier.matching.Glob;
+import io.pgbaton.notifier.route.ClusterLabels;
 import io.pgbaton.notifier.route.Escalation;
 import io.pgbaton.notifier.route.Match;
 import io.pgbaton.notifier.route.Routing;
@@ -121,7 +122,7 @@ class PageDeskTest {
         ClusterEvent event = Events.of(kind, fleet + "-" + cluster, "so it is");
         EventPosition position = new EventPosition(0, offset.incrementAndGet());
         return incidents
-                .read(List.of(new ReceivedRecord(position, Optional.of(event))), now.get())
+                .read(List.of(new ReceivedRecord(position, Optional.of(event))), ClusterLabels.NONE, now.get())
                 .getFirst();
     }
 

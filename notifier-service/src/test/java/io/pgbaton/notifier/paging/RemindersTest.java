@@ -31,6 +31,7 @@ import io.pgbaton.notifier.incidentlog.IncidentTable;
 import io.pgbaton.notifier.incidentlog.SilenceBook;
 import io.pgbaton.notifier.incidentlog.SilenceTable;
 import io.pgbaton.notifier.post.HttpSender;
+import io.pgbaton.notifier.route.ClusterLabels;
 import io.pgbaton.notifier.route.Match;
 import io.pgbaton.notifier.route.Routing;
 import io.pgbaton.notifier.route.Subscription;
@@ -84,6 +85,7 @@ class RemindersTest {
         incidents.read(
                 List.of(new ReceivedRecord(
                         new EventPosition(0, offset), Optional.of(Events.of(kind, cluster, "so it is")))),
+                ClusterLabels.NONE,
                 Instant.now());
     }
 

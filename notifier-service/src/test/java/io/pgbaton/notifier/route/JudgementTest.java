@@ -10,12 +10,14 @@ import io.pgbaton.notifier.Events;
 import io.pgbaton.notifier.incident.EventPosition;
 import io.pgbaton.notifier.incident.Incident;
 import io.pgbaton.notifier.incident.Notice;
+import io.pgbaton.notifier.incident.Outset;
 import io.pgbaton.notifier.incident.Turn;
 import io.pgbaton.notifier.matching.Glob;
 import io.pgbaton.notifier.route.IncidentFacts.Hearing;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -36,7 +38,7 @@ class JudgementTest {
 
     private static Incident incident(Notice notice, String id, Incident.Status status) {
         Incident.Course course =
-                new Incident.Course(NOON, null, 1, notice.event().id(), new EventPosition(0, 1));
+                new Incident.Course(NOON, null, 1, Outset.of(notice.event(), Map.of()), new EventPosition(0, 1));
         return new Incident(id, notice.key(), status, course, notice.event());
     }
 
@@ -152,7 +154,7 @@ class JudgementTest {
     void whatComesAndGoesIsStillEscalated() {
         Notice escalates = notice(EventKind.SERVER_DOWN, Turn.ESCALATES);
         Incident.Course course = new Incident.Course(
-                NOON.minusSeconds(900), NOON, 2, escalates.event().id(), new EventPosition(0, 1));
+                NOON.minusSeconds(900), NOON, 2, Outset.of(escalates.event(), Map.of()), new EventPosition(0, 1));
         IncidentFacts over = new IncidentFacts(
                 Optional.of(
                         new Incident("inc_1", escalates.key(), Incident.Status.RESOLVED, course, escalates.event())),

@@ -1,0 +1,183 @@
+package io.pgbaton.notifier.paging;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.pgbaton.contracts.ClusterEvent;
+import io.pgbaton.contracts.EventKind;
+import io.pgbaton.contracts.Severity;
+import io.pgbaton.contracts.id.ClusterId;
+import io.pgbaton.contracts.id.NodeId;
+import io.pgbaton.contracts.id.Term;
+import io.pgbaton.fleet.postgres.PostgresServer;
+import io.pgbaton.notifier.MigratedDatabase;
+import io.pgbaton.notifier.delivery.Attempt;
+import io.pgbaton.notifier.delivery.AttemptOutcome;
+import io.pgbaton.notifier.delivery.Delivery;
+import io.pgbaton.notifier.delivery.DeliveryStatus;
+import io.pgbaton.notifier.delivery.Progress;
+import io.pgbaton.notifier.delivery.QueuedDelivery;
+import io.pgbaton.notifier.delivery.ReceivedRecord;
+import io.pgbaton.notifier.delivery.Target;
+import io.pgbaton.notifier.deliverylog.BufferedDeliveryLog;
+import io.pgbaton.notifier.deliverylog.Database;
+import io.pgbaton.notifier.deliverylog.DeliveryLog;
+import io.pgbaton.notifier.deliverylog.DisabledEndpoints;
+import io.pgbaton.notifier.incident.EventPosition;
+import io.pgbaton.notifier.incident.IncidentRules;
+import io.pgbaton.notifier.incidentlog.IncidentBook;
+import io.pgbaton.notifier.incidentlog.IncidentPlan;
+import io.pgbaton.notifier.incidentlog.IncidentTable;
+import io.pgbaton.notifier.incidentlog.SharedAlerts;
+import io.pgbaton.notifier.incidentlog.SilenceBook;
+import io.pgbaton.notifier.incidentlog.SilenceTable;
+import io.pgbaton.notifier.matching.Glob;
+import io.pgbaton.notifier.route.Match;
+import io.pgbaton.notifier.route.Routing;
+import io.pgbaton.notifier.route.Subscription;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/// A cluster whose events are planned, written down and told as the notifier does it, by a clock that the test moves.
+/// What is due comes from the log, which knows no more of a delivery than its row.
+final class OneCluster {
+
+    final String name = "c" + UUID.randomUUID().toString().substring(0, 8);
+    final List<Delivery> told = new CopyOnWriteArrayList<>();
+    final Database database;
+    final DeliveryLog table;
+    final BufferedDeliveryLog log;
+    final IncidentBook incidents;
+    final SilenceBook silences;
+    Routing routing = new Routing(List.of());
+    Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
+    /// What the receivers answer.
+    AttemptOutcome answer = new AttemptOutcome.Delivered("HTTP 202");
+
+    private final PostgresServer postgres;
+    private final IncidentPlan plan;
+    private final PageDesk desk;
+    private final List<ReceivedRecord> records = new ArrayList<>();
+
+    OneCluster(PostgresServer postgres) {
+        this.postgres = postgres;
+        database = new Database(MigratedDatabase.on(postgres));
+        table = new DeliveryLog(database, name);
+        log = new BufferedDeliveryLog(table, new DisabledEndpoints(database), () -> {});
+        assertThat(log.reconnect()).isTrue();
+        IncidentRules rules = new IncidentRules(Duration.ZERO, Duration.ZERO);
+        incidents = new IncidentBook(new IncidentTable(database), rules, log);
+        silences = new SilenceBook(new SilenceTable(database), log);
+        plan = new IncidentPlan(incidents, silences, rules, () -> routing);
+        InstantSource clock = () -> now;
+        desk = new PageDesk(
+                this::hear,
+                new PageDesk.Books(incidents, silences, new SharedAlerts(database, log)),
+                () -> routing,
+                clock.withZone(ZoneOffset.UTC));
+    }
+
+    private AttemptOutcome hear(Delivery delivery) {
+        if (answer instanceof AttemptOutcome.Delivered) {
+            told.add(delivery);
+        }
+        return answer;
+    }
+
+    /// From now on a receiver of this kind, and nobody else, hears of what is so bad or worse.
+    Target subscribed(String kind, Severity from) {
+        Target target = new Target(kind, name);
+        Match match = new Match(List.of(Glob.ANY), List.of(new Glob(name)), from, Match.Labels.ANY);
+        routing = new Routing(
+                List.of(new Subscription(name, match, List.of(target), Optional.empty(), Optional.empty())),
+                routing.labels());
+        return target;
+    }
+
+    ClusterEvent event(EventKind kind, int node, String details, Map<String, String> data) {
+        return event(kind, node, new ClusterEvent.Outcome(true, kind.severity(), details, data));
+    }
+
+    ClusterEvent event(EventKind kind, int node, ClusterEvent.Outcome outcome) {
+        return new ClusterEvent(
+                UUID.randomUUID().toString(),
+                now,
+                new ClusterId(name),
+                new ClusterEvent.Subject(kind.wireName(), new NodeId(node), new Term(5), null),
+                outcome);
+    }
+
+    void happens(EventKind kind, int node) {
+        happens(event(kind, node, "so it is", Map.of()));
+    }
+
+    void happens(ClusterEvent event) {
+        records.add(new ReceivedRecord(new EventPosition(0, records.size() + 1L), Optional.of(event)));
+        assertThat(log.open(List.of(), readAgain())).isTrue();
+        tellWhatIsDue();
+    }
+
+    /// What the last event makes.
+    List<QueuedDelivery> readAgain() {
+        return plan.of(List.of(records.getLast()), now).getFirst();
+    }
+
+    void passes(Duration time) {
+        now = now.plus(time);
+        tellWhatIsDue();
+    }
+
+    void tellWhatIsDue() {
+        log.claim(Integer.MAX_VALUE, now.plus(Duration.ofDays(1)), Set.of()).stream()
+                .filter(queued -> queued.delivery().target().name().equals(name))
+                .sorted(Comparator.comparingLong(queued -> queued.position().offset()))
+                .forEach(this::attempt);
+        log.releaseAll();
+    }
+
+    private void attempt(QueuedDelivery queued) {
+        AttemptOutcome outcome;
+        try {
+            outcome = desk.deliver(queued.delivery());
+        } catch (InterruptedException e) {
+            throw new IllegalStateException(e);
+        }
+        Progress tried = queued.progress().tried(new Attempt(1, now, outcome, Duration.ZERO), now);
+        boolean noted = switch (outcome) {
+            case AttemptOutcome.Postponed _ -> true;
+            case AttemptOutcome.Delivered _ -> log.note(queued.with(tried), DeliveryStatus.DELIVERED);
+            case AttemptOutcome.Withheld _ ->
+                log.note(queued.with(queued.progress().givenUp(outcome.reply(), now)), DeliveryStatus.WITHHELD);
+            default -> log.note(queued.with(tried.givenUp(outcome.reply(), now)), DeliveryStatus.DEAD);
+        };
+        assertThat(noted).isTrue();
+    }
+
+    /// Other tests have the same database, and their notifiers would take up what waits there.
+    void forget() {
+        postgres.query("""
+                WITH d AS (DELETE FROM notifier.deliveries WHERE target = 'NAME'),
+                     i AS (DELETE FROM notifier.incidents WHERE cluster = 'NAME'),
+                     s AS (DELETE FROM notifier.silences WHERE id = 'NAME')
+                SELECT 1
+                """.replace("NAME", name));
+    }
+
+    /// As `opens node_down/2`.
+    List<String> heard() {
+        return told.stream()
+                .map(Delivery::notice)
+                .map(notice -> notice.turn().wireName() + " " + notice.key().text().substring(name.length() + 1))
+                .toList();
+    }
+}
