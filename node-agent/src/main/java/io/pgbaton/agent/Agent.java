@@ -32,6 +32,7 @@ import io.pgbaton.agent.peer.GrantClient;
 import io.pgbaton.agent.peer.PeerHttp;
 import io.pgbaton.agent.peer.Reachability;
 import io.pgbaton.agent.postgres.files.DataDirectory;
+import io.pgbaton.agent.report.ChildNodes;
 import io.pgbaton.agent.report.EventPermission;
 import io.pgbaton.agent.report.Events;
 import io.pgbaton.agent.report.GuardFacts;
@@ -55,9 +56,7 @@ import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// One running agent: its parts put together, its threads.
@@ -136,7 +135,7 @@ final class Agent implements AutoCloseable {
                         new EventPermission(decisions, heartbeats.last().beat().boot()),
                         ReportedState.in(state.path()),
                         new GuardFacts(state.path(), () -> bus.numbers().eventsWaiting() == 0),
-                        this::memberNames,
+                        () -> ChildNodes.members(decisions.log().view()),
                         slots::unused,
                         this::describe));
         this.http = new AgentHttp(
@@ -259,12 +258,6 @@ final class Agent implements AutoCloseable {
         } catch (IOException e) {
             // the lock goes with the process
         }
-    }
-
-    private Set<String> memberNames() {
-        return decisions.log().view().members().stream()
-                .map(member -> member.profile().name())
-                .collect(Collectors.toUnmodifiableSet());
     }
 
     private void describe() {

@@ -21,7 +21,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// A transcript of one server and its agent: the real [ServerEvents] and [TroubleDetector] are shown, second by second,
@@ -75,7 +74,7 @@ public final class ServerScript {
                         () -> true,
                         new Forgetful(),
                         new GuardFacts(NOWHERE, () -> true),
-                        Set::of,
+                        Map::of,
                         () -> slots,
                         () -> {}));
     }

@@ -2,11 +2,16 @@ package io.pgbaton.agent.report;
 
 import io.pgbaton.agent.observe.Observation;
 import io.pgbaton.contracts.EventKind;
+import io.pgbaton.contracts.decision.ClusterView;
+import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.report.Role;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /// Notices standbys that attach to a primary or detach from it. Whoever else has a WAL sender (a backup,
@@ -23,11 +28,18 @@ public final class ChildNodes {
     private Set<String> attached = Set.of();
     private boolean primary;
 
-    record Change(EventKind kind, String details) {}
+    record Change(EventKind kind, Events.Said said) {}
+
+    /// The nodes of the cluster by their names.
+    public static Map<String, NodeId> members(ClusterView view) {
+        Map<String, NodeId> members = new HashMap<>();
+        view.members().forEach(member -> members.put(member.profile().name(), member.node()));
+        return members;
+    }
 
     /// What changed since the last look. A server that just became primary has no past: those attached are no news.
     /// `members` are the names of the cluster's nodes, by which their receivers log in.
-    List<Change> compare(Observation seen, Set<String> members) {
+    List<Change> compare(Observation seen, Map<String, NodeId> members) {
         if (!seen.runsAs(Role.PRIMARY) || seen.status() == null) {
             primary = false;
             attached = Set.of();
@@ -36,32 +48,35 @@ public final class ChildNodes {
         Set<String> now = new TreeSet<>();
         for (String child : seen.status().attached()) {
             String name = child.endsWith(STREAMS) ? child.substring(0, child.length() - STREAMS.length()) : "";
-            if (members.contains(name)) {
+            if (members.containsKey(name)) {
                 now.add(name);
             }
         }
-        List<Change> changes = primary ? changes(now) : List.of();
+        List<Change> changes = primary ? changes(now, members) : List.of();
         primary = true;
         attached = now;
         everSeen.addAll(now);
         return changes;
     }
 
-    private List<Change> changes(Set<String> now) {
+    /// One that was taken out of the cluster is not missed.
+    private List<Change> changes(Set<String> now, Map<String, NodeId> members) {
         List<Change> changes = new ArrayList<>();
-        for (String child : attached) {
-            if (!now.contains(child)) {
-                changes.add(new Change(EventKind.CHILD_NODE_DISCONNECT, "standby " + child + " detached"));
-            }
-        }
-        for (String child : now) {
-            if (!attached.contains(child)) {
+        new TreeMap<>(members).forEach((child, node) -> {
+            Map<String, String> data = Map.of("standby_node", node.toString());
+            if (attached.contains(child) && !now.contains(child)) {
+                changes.add(change(EventKind.CHILD_NODE_DISCONNECT, child + " detached", data));
+            } else if (now.contains(child) && !attached.contains(child)) {
                 changes.add(
                         everSeen.contains(child)
-                                ? new Change(EventKind.CHILD_NODE_RECONNECT, "standby " + child + " attached again")
-                                : new Change(EventKind.CHILD_NODE_NEW_CONNECT, "standby " + child + " attached"));
+                                ? change(EventKind.CHILD_NODE_RECONNECT, child + " attached again", data)
+                                : change(EventKind.CHILD_NODE_NEW_CONNECT, child + " attached", data));
             }
-        }
+        });
         return changes;
+    }
+
+    private static Change change(EventKind kind, String what, Map<String, String> data) {
+        return new Change(kind, Events.Said.well("standby " + what, data));
     }
 }

@@ -6,6 +6,7 @@ import io.pgbaton.agent.trouble.Trouble;
 import io.pgbaton.agent.trouble.TroubleDetector;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.Reason;
+import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.report.NodeDescribed;
 import io.pgbaton.contracts.report.ServerState;
 import java.nio.file.Path;
@@ -45,7 +46,7 @@ public final class ServerEvents {
             BooleanSupplier heeded,
             ReportedState.Memory memory,
             GuardFacts guard,
-            Supplier<Set<String>> members,
+            Supplier<Map<String, NodeId>> members,
             Supplier<Map<String, Long>> unusedSlots,
             Runnable changed) {}
 
@@ -74,7 +75,7 @@ public final class ServerEvents {
             ReportedState next = told.with(settled(state)).withTroubles(tellTrouble(trouble, degrades, nowMillis));
             keep(next.withSlots(slots.tell(unused, told.slots())));
             children.compare(seen, sources.members().get())
-                    .forEach(child -> events.announce(child.kind(), Events.Said.well(child.details())));
+                    .forEach(child -> events.announce(child.kind(), child.said()));
         }
         describe(trouble, unused);
     }

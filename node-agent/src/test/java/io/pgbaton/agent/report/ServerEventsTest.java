@@ -9,6 +9,7 @@ import io.pgbaton.agent.trouble.TroubleDetector;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.Reason;
 import io.pgbaton.contracts.id.Lsn;
+import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.Timeline;
 import io.pgbaton.contracts.report.Heartbeat;
 import io.pgbaton.contracts.report.Role;
@@ -19,7 +20,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -32,6 +32,8 @@ class ServerEventsTest {
     private final List<String> told = new ArrayList<>();
     private Optional<WriteProbe.Refused> refused = Optional.empty();
     private Map<String, Long> unused = Map.of();
+    private Map<String, NodeId> members = Map.of("n2", new NodeId(2), "n3", new NodeId(3));
+    private Map<String, String> data = Map.of();
     private int described;
     private long now;
     private boolean heeded = true;
@@ -40,6 +42,7 @@ class ServerEventsTest {
         @Override
         public void announce(EventKind kind, Said said) {
             told.add(kind.wireName() + " " + said.details());
+            data = said.data();
         }
 
         @Override
@@ -65,7 +68,7 @@ class ServerEventsTest {
                         () -> heeded,
                         ReportedState.in(state),
                         new GuardFacts(state, () -> true),
-                        () -> Set.of("n2", "n3"),
+                        () -> members,
                         () -> unused,
                         () -> described++));
     }
@@ -174,6 +177,18 @@ class ServerEventsTest {
                 .containsExactly("child_node_disconnect standby n2 detached");
         assertThat(look(serverEvents, primary("n2:streaming", "n3:streaming")))
                 .containsExactly("child_node_reconnect standby n2 attached again");
+    }
+
+    @Test
+    void aChildNodeIsToldWithItsIdAndNotMissedOnceItIsTakenOut() {
+        ServerEvents serverEvents = agent();
+        look(serverEvents, primary("n2:streaming", "n3:streaming"));
+
+        look(serverEvents, primary("n2:streaming"));
+        assertThat(data).containsEntry("standby_node", "3");
+
+        members = Map.of("n3", new NodeId(3));
+        assertThat(look(serverEvents, primary())).isEmpty();
     }
 
     @Test
