@@ -8,6 +8,9 @@ import org.jspecify.annotations.Nullable;
 /// Something that is wrong with a cluster, from when it began to when it is over. `latest` is the last event about it.
 public record Incident(String id, IncidentKey key, Status status, Course course, ClusterEvent latest) {
 
+    /// Where the events of an upstream say which standby they mean.
+    static final String STANDBY = "standby_node";
+
     public enum Status {
         OPEN,
         /// Somebody has taken it on.
@@ -25,5 +28,20 @@ public record Incident(String id, IncidentKey key, Status status, Course course,
 
     public boolean isOver() {
         return status == Status.RESOLVED;
+    }
+
+    public boolean is(IncidentKind kind) {
+        return key.what().equals(kind.wireName());
+    }
+
+    /// The id of the node that it is about; empty when that is the cluster, or nobody said it.
+    String node() {
+        return IncidentKind.named(key.what())
+                .map(kind -> switch (kind) {
+                    case PRIMARY_LOST, NO_SYNCHRONOUS_STANDBY -> "";
+                    case NODE_DOWN, SERVER_DEGRADED -> key.part(0);
+                    case STANDBY_DETACHED -> IncidentKey.fact(latest, STANDBY);
+                })
+                .orElse("");
     }
 }

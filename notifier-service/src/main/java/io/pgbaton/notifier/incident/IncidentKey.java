@@ -46,21 +46,27 @@ public record IncidentKey(ClusterId cluster, String what, String about) {
         return new IncidentKey(event.cluster(), fact(event, WHAT), fact(event, ABOUT));
     }
 
+    /// Of `about`, between its slashes.
+    String part(int index) {
+        String[] parts = about.split("/", -1);
+        return index < parts.length ? parts[index] : "";
+    }
+
     /// How an event names it.
     public Map<String, String> facts() {
         return Map.of(WHAT, what, ABOUT, about);
     }
 
-    private static String node(ClusterEvent event) {
+    static String node(ClusterEvent event) {
         NodeId node = event.subject().node();
         return node == null ? "" : node.toString();
     }
 
-    private static String fact(ClusterEvent event, String name) {
+    static String fact(ClusterEvent event, String name) {
         return event.outcome().data().getOrDefault(name, "");
     }
 
-    /// The event is the upstream's; which standby it means stands in its sentence only.
+    /// The event is the upstream's; the standby's name stands in its sentence only.
     private static String standby(ClusterEvent event) {
         Matcher named = STANDBY.matcher(event.outcome().details());
         return named.matches() ? named.group(1) : "";

@@ -76,15 +76,6 @@ public enum IncidentKind {
         return this == PRIMARY_LOST;
     }
 
-    /// Whether `other`, when it began about the same time in the same cluster, is a consequence and no news.
-    public boolean explains(IncidentKind other) {
-        return switch (this) {
-            case PRIMARY_LOST -> other != PRIMARY_LOST;
-            case NODE_DOWN -> other == STANDBY_DETACHED || other == NO_SYNCHRONOUS_STANDBY;
-            case STANDBY_DETACHED, SERVER_DEGRADED, NO_SYNCHRONOUS_STANDBY -> false;
-        };
-    }
-
     public Severity severity() {
         return severity;
     }

@@ -1,5 +1,6 @@
 package io.pgbaton.notifier.route;
 
+import io.pgbaton.notifier.incident.Causes;
 import io.pgbaton.notifier.incident.Incident;
 import io.pgbaton.notifier.incident.IncidentKind;
 import io.pgbaton.notifier.incident.Notice;
@@ -39,7 +40,7 @@ public record Judgement(IncidentFacts situation, Instant now) {
         }
         return noNews(notice)
                 .<Verdict>map(Verdict.Never::new)
-                .or(() -> incident.flatMap(this::cause)
+                .or(() -> incident.flatMap(one -> Causes.of(one, situation.open()))
                         .map(cause -> later(now.plus(AGAIN), "a consequence of " + cause.key())))
                 .orElse(new Verdict.Tell());
     }
@@ -97,23 +98,6 @@ public record Judgement(IncidentFacts situation, Instant now) {
 
     private static boolean isUrgent(Notice notice) {
         return notice.kind().filter(IncidentKind::isUrgent).isPresent();
-    }
-
-    /// What is open in the same cluster, began about the same time and explains it.
-    private Optional<Incident> cause(Incident incident) {
-        return situation.open().stream()
-                .filter(other -> !other.id().equals(incident.id()) && explains(other, incident))
-                .findFirst();
-    }
-
-    private static boolean explains(Incident cause, Incident effect) {
-        Duration apart = Duration.between(
-                        cause.course().since(), effect.course().since())
-                .abs();
-        return apart.compareTo(TOGETHER) <= 0
-                && IncidentKind.named(cause.key().what())
-                        .flatMap(one -> IncidentKind.named(effect.key().what()).map(one::explains))
-                        .orElse(false);
     }
 
     private Verdict later(Instant until, String why) {
