@@ -40,6 +40,7 @@ public record Incident(String id, IncidentKey key, Status status, Course course,
                 .map(kind -> switch (kind) {
                     case PRIMARY_LOST, NO_SYNCHRONOUS_STANDBY -> "";
                     case NODE_DOWN, SERVER_DEGRADED -> key.part(0);
+                    case FINDING -> key.part(1);
                     case STANDBY_DETACHED -> IncidentKey.fact(latest, STANDBY);
                 })
                 .orElse("");

@@ -33,6 +33,9 @@ public record IncidentKey(ClusterId cluster, String what, String about) {
             case SERVER_DEGRADED ->
                 String.join("/", node(event), fact(event, "reason"), fact(event, "slot"))
                         .replaceFirst("/+$", "");
+            case FINDING ->
+                String.join("/", fact(event, "finding"), node(event), fact(event, "thing"))
+                        .replaceFirst("/+$", "");
         };
         return new IncidentKey(event.cluster(), kind.wireName(), about);
     }

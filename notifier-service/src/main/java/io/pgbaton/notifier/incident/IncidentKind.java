@@ -49,7 +49,12 @@ public enum IncidentKind {
     NO_SYNCHRONOUS_STANDBY(
             Severity.WARNING,
             "commits wait for no standby, or for ever",
-            new Signs(EnumSet.of(EventKind.SYNCHRONOUS_DEGRADED), EnumSet.of(EventKind.SYNCHRONOUS_CHANGED)));
+            new Signs(EnumSet.of(EventKind.SYNCHRONOUS_DEGRADED), EnumSet.of(EventKind.SYNCHRONOUS_CHANGED))),
+    /// Any of the monitor's. Each has the severity of the event that opened it.
+    FINDING(
+            Severity.WARNING,
+            "something is wrong, or will be, and has lasted",
+            new Signs(EnumSet.of(EventKind.FINDING_OPENED), EnumSet.of(EventKind.FINDING_RESOLVED)));
 
     private final String wireName = name().toLowerCase(Locale.ROOT);
     private final Severity severity;

@@ -66,7 +66,14 @@ public record Notice(ClusterEvent event, Turn turn, IncidentKey key, String inci
 
     /// The incident's, whatever its single events are worth; an event's own when it is about none.
     public Severity severity() {
+        if (isFinding()) {
+            return outset == null ? event.outcome().severity() : outset.severity();
+        }
         return kind().map(IncidentKind::severity).orElse(event.outcome().severity());
+    }
+
+    public boolean isFinding() {
+        return key.what().equals(IncidentKind.FINDING.wireName());
     }
 
     /// The cluster's: the same for as long as the incident lasts.

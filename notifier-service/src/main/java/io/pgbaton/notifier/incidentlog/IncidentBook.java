@@ -9,6 +9,7 @@ import io.pgbaton.notifier.deliverylog.LogUnavailable;
 import io.pgbaton.notifier.incident.EventPosition;
 import io.pgbaton.notifier.incident.Incident;
 import io.pgbaton.notifier.incident.IncidentKey;
+import io.pgbaton.notifier.incident.IncidentKind;
 import io.pgbaton.notifier.incident.IncidentRules;
 import io.pgbaton.notifier.incident.Notice;
 import io.pgbaton.notifier.incident.Outset;
@@ -51,7 +52,7 @@ public final class IncidentBook {
     }
 
     /// What is known about an incident when a delivery is due.
-    public record Around(Optional<Incident> incident, List<Incident> open, boolean heard) {}
+    public record Around(Optional<Incident> incident, List<Incident> others, boolean heard) {}
 
     /// What each event turns out to mean, in their order; the same again when it is read again.
     public synchronized List<Notice> read(List<ReceivedRecord> records, ClusterLabels labels, Instant now) {
@@ -130,15 +131,20 @@ public final class IncidentBook {
                     remembered.values().stream()
                             .filter(incident -> incident.key().cluster().equals(cluster))
                             .toList(),
-                    delivery.notice().turn().calms());
+                    delivery.notice().turn().calms() ? Set.of(id) : Set.of());
         }
     }
 
-    private static Around around(String id, List<Incident> incidents, boolean heard) {
+    /// A finding may be all that somebody hears of a matter, since it is worse or since he asked for findings only: so
+    /// nothing explains it but what he was told of.
+    private static Around around(String id, List<Incident> incidents, Set<String> heard) {
+        Optional<Incident> meant =
+                incidents.stream().filter(incident -> incident.id().equals(id)).findFirst();
+        boolean found = meant.filter(incident -> incident.is(IncidentKind.FINDING)).isPresent();
         return new Around(
-                incidents.stream().filter(incident -> incident.id().equals(id)).findFirst(),
-                incidents.stream().filter(incident -> !incident.isOver()).toList(),
-                heard);
+                meant,
+                incidents.stream().filter(other -> !found || heard.contains(other.id())).toList(),
+                heard.contains(id));
     }
 
     /// When the first of those was told who are told before an escalation; `MAX`: none of them was yet. Empty

@@ -11,8 +11,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /// The table of incidents.
 public final class IncidentTable {
@@ -27,6 +29,9 @@ public final class IncidentTable {
                 changed = now()
             WHERE i.bus_partition <> excluded.bus_partition OR i.bus_offset < excluded.bus_offset
             """;
+
+    /// For longer than what is over explains anything.
+    private static final String LATELY = "(status <> 'resolved' OR changed > now() - interval '5 minutes')";
 
     private final Database database;
 
@@ -89,29 +94,36 @@ public final class IncidentTable {
         });
     }
 
-    /// What is open in a cluster, and this one however it stands. `heard` is whether the target was told that
-    /// it began.
-    record Known(List<Incident> incidents, boolean heard) {}
+    /// What is open or was a moment ago, and the ids of those of them that a target was told the beginning of.
+    record Known(List<Incident> incidents, Set<String> heard) {}
 
+    /// Of one cluster, with this incident however it stands.
     Known around(String incident, ClusterId cluster, Target target) throws LogUnavailable {
+        return known(target, "cluster = ? AND (" + LATELY + " OR id = ?)", cluster.name(), incident);
+    }
+
+    private Known known(Target target, String which, String... values) throws LogUnavailable {
         return database.inTransaction(connection -> {
             try (PreparedStatement select = connection.prepareStatement("""
                     SELECT *, EXISTS (
                         SELECT 1 FROM notifier.deliveries d
-                        WHERE d.incident = ? AND d.incident <> '' AND d.follows AND d.target_kind = ? AND d.target = ?
-                          AND d.state = 'delivered' AND d.turn IN ('opens', 'updates', 'escalates')) AS heard
-                    FROM notifier.incidents WHERE cluster = ? AND (status <> 'resolved' OR id = ?)
-                    """)) {
-                select.setString(1, incident);
-                select.setString(2, target.kind());
-                select.setString(3, target.name());
-                select.setString(4, cluster.name());
-                select.setString(5, incident);
+                        WHERE d.incident = i.id AND d.incident <> '' AND d.follows
+                          AND d.target_kind = ? AND d.target = ? AND d.turn IN ('opens', 'updates', 'escalates')
+                          AND d.state = 'delivered') AS heard
+                    FROM notifier.incidents i WHERE %s
+                    """.formatted(which))) {
+                select.setString(1, target.kind());
+                select.setString(2, target.name());
+                for (int i = 0; i < values.length; i++) {
+                    select.setString(3 + i, values[i]);
+                }
                 List<Incident> incidents = new ArrayList<>();
-                boolean heard = false;
+                Set<String> heard = new HashSet<>();
                 try (ResultSet row = select.executeQuery()) {
                     while (row.next()) {
-                        heard |= row.getBoolean("heard");
+                        if (row.getBoolean("heard")) {
+                            heard.add(row.getString("id"));
+                        }
                         IncidentRows.read(row).ifPresent(incidents::add);
                     }
                 }

@@ -113,7 +113,7 @@ public final class PageDesk implements Courier {
         }
         IncidentFacts.Hearing hearing =
                 around.heard() ? IncidentFacts.Hearing.HEARD : routing.get().missed(delivery);
-        IncidentFacts situation = new IncidentFacts(around.incident(), around.open(), hearing, silences.inForce());
+        IncidentFacts situation = new IncidentFacts(around.incident(), around.others(), hearing, silences.inForce());
         Verdict verdict = new Judgement(situation, now).of(delivery.notice());
         return verdict instanceof Verdict.Tell && delivery.notice().turn() == Turn.ESCALATES
                 ? incidents

@@ -4,10 +4,9 @@ import io.pgbaton.notifier.incident.Incident;
 import java.util.List;
 import java.util.Optional;
 
-/// What is known when a delivery is due: the incident it is about as it stands now, what else is open in its cluster,
-/// what
-/// its target knows of it, and the silences.
-public record IncidentFacts(Optional<Incident> incident, List<Incident> open, Hearing hearing, List<Silence> silences) {
+/// What is known when a delivery is due: the incident it is about as it stands now, the `others` in its cluster that
+/// may be its cause, what its target knows of it, and the silences.
+public record IncidentFacts(Optional<Incident> incident, List<Incident> others, Hearing hearing, List<Silence> silences) {
 
     public enum Hearing {
         /// It was told that the incident began.
@@ -21,7 +20,7 @@ public record IncidentFacts(Optional<Incident> incident, List<Incident> open, He
     }
 
     public IncidentFacts {
-        open = List.copyOf(open);
+        others = List.copyOf(others);
         silences = List.copyOf(silences);
     }
 }

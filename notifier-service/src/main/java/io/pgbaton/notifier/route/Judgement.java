@@ -40,7 +40,7 @@ public record Judgement(IncidentFacts situation, Instant now) {
         }
         return noNews(notice)
                 .<Verdict>map(Verdict.Never::new)
-                .or(() -> incident.flatMap(one -> Causes.of(one, situation.open()))
+                .or(() -> incident.flatMap(one -> Causes.of(one, situation.others(), now))
                         .map(cause -> later(now.plus(AGAIN), "a consequence of " + cause.key())))
                 .orElse(new Verdict.Tell());
     }

@@ -64,8 +64,10 @@ public record Silence(String id, Scope scope, Instant from, Instant until, Becau
         return scope.labels.stream().allMatch(matcher -> matcher.matches(labels));
     }
 
+    /// A finding has lasted for longer than a request's doings do.
     private static boolean isSideEffect(Notice notice) {
         return notice.turn() != Turn.PASSES
+                && !notice.isFinding()
                 && notice.kind().filter(IncidentKind::isUrgent).isEmpty();
     }
 
