@@ -187,6 +187,14 @@ class NotifyTest {
     }
 
     @Test
+    void anIncidentIsDeclaredOver() {
+        notifier.answering("/api/v1/incidents/inc_1/resolve", Map.of("resolved", "inc_1"));
+
+        assertThat(run("incidents", "--resolve", "inc_1").out()).contains("says that inc_1 is over");
+        assertThat(notifier.asked()).singleElement().asString().startsWith("POST /api/v1/incidents/inc_1/resolve");
+    }
+
+    @Test
     void whoIsSubscribedIsChangedInTheEditionThatWasSeen() throws IOException {
         Path file = Files.writeString(folder.resolve("team.yaml"), "to:\n  topic: orders\n");
         notifier.answering(

@@ -61,6 +61,7 @@ public enum EventKind {
     CLUSTER_CLEANUP(Severity.NOTICE, "cluster_cleanup", "samples of the history were deleted, as an operator asked"),
     DELIVERY_EXHAUSTED(Severity.ERROR, "", "a notification could not be delivered and went to the dead letters"),
     INCIDENT_ACKNOWLEDGED(Severity.NOTICE, "", "a person took on an incident that the notifier told of"),
+    INCIDENT_RESOLVED(Severity.NOTICE, "", "an incident that the notifier told of was declared over"),
     FINDING_OPENED(
             Severity.WARNING, "", "something is wrong, or will be, and has lasted: docs/findings.md has the list"),
     FINDING_RESOLVED(Severity.NOTICE, "", "what was found is over"),

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.pgbaton.contracts.ClusterEvent;
+import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.Topic;
 import io.pgbaton.contracts.json.JsonCodec;
 import io.pgbaton.fleet.ask.MetricsText;
@@ -24,11 +25,16 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 
 /// The service as Quarkus runs it: its configuration, its HTTP interface, its health and its metrics.
 @QuarkusTest
 @QuarkusTestResource(value = ServiceTestResources.class, restrictToAnnotatedClass = true)
+// who counts deliveries comes before others make any
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class NotifierServiceTest {
 
     private static final Duration PATIENCE = Duration.ofSeconds(60);
@@ -56,14 +62,18 @@ class NotifierServiceTest {
     }
 
     private HttpResponse<String> change(String method, String path, String body, String edition) {
+        return ask(method, "/api/v1/subscriptions" + path, body, "If-Match", edition);
+    }
+
+    private HttpResponse<String> ask(String method, String path, String body, String header, String edition) {
         try {
             HttpRequest.Builder request = HttpRequest.newBuilder(
-                            Objects.requireNonNull(service).resolve("/api/v1/subscriptions" + path))
+                            Objects.requireNonNull(service).resolve(path))
                     .timeout(Duration.ofSeconds(30))
                     .header("Content-Type", "application/json")
                     .method(method, HttpRequest.BodyPublishers.ofString(body));
             if (!edition.isEmpty()) {
-                request.header("If-Match", edition);
+                request.header(header, edition);
             }
             return http.send(request.build(), HttpResponse.BodyHandlers.ofString());
         } catch (IOException | InterruptedException e) {
@@ -120,6 +130,7 @@ class NotifierServiceTest {
     }
 
     @Test
+    @Order(1)
     void anEventIsDeliveredLoggedAndCounted() throws IOException {
         await().atMost(PATIENCE).until(() -> get("/q/health/ready").statusCode() == 200);
         ClusterEvent event = Events.failover("service-test");
@@ -163,5 +174,24 @@ class NotifierServiceTest {
         await().atMost(PATIENCE)
                 .untilAsserted(() ->
                         assertThat(get("/api/v1/deliveries?event=%00").body()).isEqualTo("[]"));
+    }
+
+    private JsonNode json(String path) throws IOException {
+        return JsonCodec.mapper().readTree(get(path).body());
+    }
+
+    @Test
+    void anIncidentIsDeclaredOverOnce() throws IOException {
+        await().atMost(PATIENCE).until(() -> get("/q/health/ready").statusCode() == 200);
+        publish(Events.of(EventKind.SERVER_DOWN, "declared-over", "so it is"));
+        await().atMost(PATIENCE).until(() -> get("/api/v1/incidents").body().contains("declared-over"));
+        String id = json("/api/v1/incidents").at("/0/id").asText();
+        String resolve = "/api/v1/incidents/" + id + "/resolve";
+
+        assertThat(ask("POST", resolve, "{\"by\":\"alice\"}", "", "").statusCode()).isEqualTo(200);
+
+        await().atMost(PATIENCE).until(() -> !get("/api/v1/incidents").body().contains(id));
+        assertThat(get("/api/v1/incidents?all=true").body()).contains("says that this is over: so it is");
+        assertThat(ask("POST", resolve, "{\"by\":\"alice\"}", "", "").statusCode()).isEqualTo(409);
     }
 }

@@ -181,10 +181,16 @@ public final class NotifierClient {
     }
 
     public void acknowledge(String incident, String by) {
-        service.post(
-                        "/api/v1/incidents/" + URLEncoder.encode(incident, StandardCharsets.UTF_8) + "/acknowledge",
-                        Map.of("by", by))
-                .orRefusal();
+        act(incident, "acknowledge", by);
+    }
+
+    public void resolve(String incident, String by) {
+        act(incident, "resolve", by);
+    }
+
+    private void act(String incident, String deed, String by) {
+        String path = "/api/v1/incidents/" + URLEncoder.encode(incident, StandardCharsets.UTF_8) + "/" + deed;
+        service.post(path, Map.of("by", by)).orRefusal();
     }
 
     /// `labels` are conditions on the labels of alerts, of a silence that was made at Alertmanager.

@@ -1,6 +1,7 @@
 package io.pgbaton.cli.notify;
 
 import io.pgbaton.cli.client.NotifierClient.OpenIncident;
+import io.pgbaton.cli.outcome.CommandFailed;
 import io.pgbaton.cli.outcome.ExitCode;
 import io.pgbaton.cli.output.Colour;
 import io.pgbaton.cli.output.Table;
@@ -33,12 +34,23 @@ public final class NotifyIncidentsCommand implements Verb {
     @Option(names = "--acknowledge", paramLabel = "ID", description = "you take this one on")
     private @Nullable String taken;
 
+    @Option(names = "--resolve", paramLabel = "ID", description = "this one is over, though no event says so")
+    private @Nullable String over;
+
     public NotifyIncidentsCommand(Session session) {
         this.session = session;
     }
 
     @Override
     public ExitCode call() {
+        if (taken != null && over != null) {
+            throw CommandFailed.badConfig("--acknowledge and --resolve exclude each other: give one of them");
+        }
+        if (over != null) {
+            session.notifier().resolve(over, session.operator());
+            session.result(session.operator() + " says that " + over + " is over");
+            return ExitCode.SUCCESS;
+        }
         if (taken != null) {
             session.notifier().acknowledge(taken, session.operator());
             session.result(session.operator() + " takes " + taken + " on");

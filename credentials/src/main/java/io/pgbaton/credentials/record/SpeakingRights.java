@@ -45,7 +45,8 @@ public final class SpeakingRights {
             names(Stream.of(EventKind.values()).filter(EventKind::isAudited).toArray(EventKind[]::new));
     private static final Set<String> OF_MONITOR =
             names(EventKind.CLUSTER_CLEANUP, EventKind.FINDING_OPENED, EventKind.FINDING_RESOLVED);
-    private static final Set<String> OF_NOTIFIER = names(EventKind.DELIVERY_EXHAUSTED, EventKind.INCIDENT_ACKNOWLEDGED);
+    private static final Set<String> OF_NOTIFIER =
+            names(EventKind.DELIVERY_EXHAUSTED, EventKind.INCIDENT_ACKNOWLEDGED, EventKind.INCIDENT_RESOLVED);
 
     private SpeakingRights() {}
 

@@ -5,6 +5,7 @@ import io.pgbaton.contracts.json.JsonCodec;
 import io.pgbaton.notifier.NotifierService;
 import io.pgbaton.notifier.delivery.AttemptOutcome;
 import io.pgbaton.notifier.incident.Incident;
+import io.pgbaton.notifier.operate.Operations;
 import io.pgbaton.notifier.operate.TakingOn;
 import io.pgbaton.service.login.CurrentCaller;
 import io.smallrye.common.annotation.Blocking;
@@ -20,6 +21,7 @@ import jakarta.ws.rs.core.Response;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// What is wrong in the fleet, the newest first, and who takes it on.
@@ -79,9 +81,25 @@ public class IncidentsResource {
     @Path("{id}/acknowledge")
     @Consumes(MediaType.APPLICATION_JSON)
     public Response acknowledge(@PathParam("id") String id, byte[] body) {
+        return act(id, body, "acknowledged", operations -> new TakingOn(operations)::take);
+    }
+
+    @POST
+    @Path("{id}/resolve")
+    @Consumes(MediaType.APPLICATION_JSON)
+    public Response resolve(@PathParam("id") String id, byte[] body) {
+        return act(id, body, "resolved", operations -> operations::resolve);
+    }
+
+    /// What somebody does to an incident.
+    private interface Deed {
+        AttemptOutcome to(Incident incident, String by);
+    }
+
+    private Response act(String id, byte[] body, String done, Function<Operations, Deed> deed) {
         if (!(JsonCodec.read(body, Taken.class) instanceof JsonCodec.Known<Taken>(Taken taken))
                 || !Answers.isName(taken.by())) {
-            return Answers.wrong("{\"by\":\"…\"} says who takes it on");
+            return Answers.wrong("{\"by\":\"…\"} says who does so");
         }
         String who = callers.get().signed(taken.by());
         return Answers.of(service, operations -> {
@@ -89,8 +107,8 @@ public class IncidentsResource {
             if (incident.isEmpty()) {
                 return Answers.missing("there is no incident " + id);
             }
-            return switch (new TakingOn(operations).take(incident.get(), who)) {
-                case AttemptOutcome.Delivered _ -> Answers.good(Map.of("acknowledged", id));
+            return switch (deed.apply(operations).to(incident.get(), who)) {
+                case AttemptOutcome.Delivered _ -> Answers.good(Map.of(done, id));
                 case AttemptOutcome.Refused refused -> Answers.error(Response.Status.CONFLICT, refused.reply());
                 case AttemptOutcome other ->
                     Answers.error(Response.Status.SERVICE_UNAVAILABLE, "Kafka does not take it: " + other.reply());

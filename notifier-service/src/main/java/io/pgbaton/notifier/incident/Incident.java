@@ -1,8 +1,12 @@
 package io.pgbaton.notifier.incident;
 
 import io.pgbaton.contracts.ClusterEvent;
+import io.pgbaton.contracts.EventKind;
+import io.pgbaton.contracts.id.Term;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.Locale;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// Something that is wrong with a cluster, from when it began to when it is over. `latest` is the last event about it.
@@ -32,6 +36,19 @@ public record Incident(String id, IncidentKey key, Status status, Course course,
 
     public boolean is(IncidentKind kind) {
         return key.what().equals(kind.wireName());
+    }
+
+    /// An event that names it: somebody takes it on, or it is declared over.
+    public ClusterEvent event(EventKind kind, String eventId, Instant at, String details, Map<String, String> facts) {
+        Map<String, String> data = new HashMap<>(facts);
+        data.putAll(key.facts());
+        return new ClusterEvent(
+                        eventId,
+                        at,
+                        key.cluster(),
+                        new ClusterEvent.Subject(kind.wireName(), null, Term.NONE, null),
+                        new ClusterEvent.Outcome(true, kind.severity(), details, data))
+                .labelled(latest.labels());
     }
 
     /// The id of the node that it is about; empty when that is the cluster, or nobody said it.

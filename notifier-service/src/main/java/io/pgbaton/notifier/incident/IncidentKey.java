@@ -44,7 +44,7 @@ public record IncidentKey(ClusterId cluster, String what, String about) {
         return new IncidentKey(event.cluster(), event.subject().kind(), node(event));
     }
 
-    /// The one that an event names, since a person did.
+    /// The one that an event names.
     static IncidentKey named(ClusterEvent event) {
         return new IncidentKey(event.cluster(), fact(event, WHAT), fact(event, ABOUT));
     }

@@ -25,6 +25,9 @@ public record Notice(ClusterEvent event, Turn turn, IncidentKey key, String inci
         if (kind == EventKind.INCIDENT_ACKNOWLEDGED) {
             return new Notice(event, Turn.ACKNOWLEDGES, IncidentKey.named(event), "");
         }
+        if (kind == EventKind.INCIDENT_RESOLVED) {
+            return new Notice(event, Turn.RESOLVES, IncidentKey.named(event), "");
+        }
         if (kind == EventKind.FAILOVER_ACKNOWLEDGED) {
             return new Notice(event, Turn.ACKNOWLEDGES, IncidentKey.of(IncidentKind.PRIMARY_LOST, event), "");
         }

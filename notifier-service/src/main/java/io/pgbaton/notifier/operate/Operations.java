@@ -3,6 +3,7 @@ package io.pgbaton.notifier.operate;
 import io.pgbaton.contracts.ClusterEvent;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.Severity;
+import io.pgbaton.contracts.Topic;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.id.Term;
 import io.pgbaton.notifier.config.Subscriptions;
@@ -13,6 +14,7 @@ import io.pgbaton.notifier.delivery.Target;
 import io.pgbaton.notifier.deliverylog.DeliveryLog;
 import io.pgbaton.notifier.endpoint.Endpoint;
 import io.pgbaton.notifier.endpoint.Transport;
+import io.pgbaton.notifier.incident.Incident;
 import io.pgbaton.notifier.incident.Notice;
 import io.pgbaton.notifier.incidentlog.IncidentTable;
 import io.pgbaton.notifier.incidentlog.SilenceTable;
@@ -72,6 +74,20 @@ public record Operations(
                         true, Severity.NOTICE, by + " tries whether this arrives: nothing is wrong", Map.of()));
         return Optional.of(
                 subscriptions.get().deliver(Delivery.of(Notice.of(event), "a test", known.get()), transport));
+    }
+
+    /// Declares over what no event will end. The fleet is told: whoever leads the cluster's incidents reads it.
+    public AttemptOutcome resolve(Incident incident, String by) {
+        if (incident.isOver()) {
+            return new AttemptOutcome.Refused("it is resolved already");
+        }
+        ClusterEvent event = incident.event(
+                EventKind.INCIDENT_RESOLVED,
+                UUID.randomUUID().toString(),
+                Instant.now(),
+                by + " says that this is over: " + incident.latest().outcome().details(),
+                Map.of("by", by));
+        return transport.ways().records().write(Topic.EVENTS.topicName(), event);
     }
 
     /// What a receiver would be told of an event, without secrets. Empty when there is no such receiver.

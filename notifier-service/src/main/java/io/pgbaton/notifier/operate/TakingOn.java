@@ -5,7 +5,6 @@ import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.Reason;
 import io.pgbaton.contracts.Topic;
 import io.pgbaton.contracts.id.RequestId;
-import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.request.Request;
 import io.pgbaton.notifier.answering.Answering;
 import io.pgbaton.notifier.delivery.AttemptOutcome;
@@ -19,7 +18,6 @@ import io.pgbaton.notifier.incidentlog.IncidentTable;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -120,21 +118,12 @@ public record TakingOn(Operations operations) {
     }
 
     private AttemptOutcome tell(Incident incident, String by) {
-        EventKind kind = EventKind.INCIDENT_ACKNOWLEDGED;
-        Map<String, String> facts = new HashMap<>(incident.key().facts());
-        facts.put("by", by);
-        ClusterEvent event = new ClusterEvent(
-                        UUID.randomUUID().toString(),
-                        Instant.now(),
-                        incident.key().cluster(),
-                        new ClusterEvent.Subject(kind.wireName(), null, Term.NONE, null),
-                        new ClusterEvent.Outcome(
-                                true,
-                                kind.severity(),
-                                by + " takes this on: "
-                                        + incident.latest().outcome().details(),
-                                facts))
-                .labelled(incident.latest().labels());
+        ClusterEvent event = incident.event(
+                EventKind.INCIDENT_ACKNOWLEDGED,
+                UUID.randomUUID().toString(),
+                Instant.now(),
+                by + " takes this on: " + incident.latest().outcome().details(),
+                Map.of("by", by));
         return operations.transport().ways().records().write(Topic.EVENTS.topicName(), event);
     }
 

@@ -76,6 +76,7 @@ public final class AccessTable {
             row(Extent.ALL, ADMIN, "PUT|DELETE", "/api/v1/subscriptions/[\\w.-]{1,100}")
                     .from(OPERATOR),
             row(Extent.ALL, OPERATOR, "POST", "/api/v1/(deliveries/replay|silences|targets/test|subscriptions/check)"),
+            row(Extent.ALL, OPERATOR, "POST", "/api/v1/incidents/[^/;%]+/resolve"),
             row(Extent.ALL, OPERATOR, "POST", "/api/v1/(incidents/[^/;%]+/acknowledge|silences/[^/;%]+/end)"));
 
     private AccessTable() {}

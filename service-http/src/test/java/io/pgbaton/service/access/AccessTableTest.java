@@ -75,6 +75,7 @@ class AccessTableTest {
         "POST, /api/v1/history/cleanup, LRAARAA",
         "GET, /api/v1/audit, LRRRRRA",
         "GET, /api/v1/deliveries, LRRRAAA",
+        "POST, /api/v1/incidents/inc_1/resolve, LRRRRAA",
         "GET, /api/v1/targets/preview, LRRRRAA",
         "GET, /api/v1/subscriptions, LRRRRAA",
         "PUT, /api/v1/subscriptions, LRRRRAA",

@@ -24,6 +24,7 @@ final class RoutedOperations {
             POST   /api/v1/deliveries/replay                  replayDeliveries    Notifier  Tell it again
             GET    /api/v1/incidents?all                      listIncidents       Notifier  What is wrong in the fleet, and who takes it on
             POST   /api/v1/incidents/{id}/acknowledge         acknowledgeIncident Notifier  Take an incident on: {"by":"…"}
+            POST   /api/v1/incidents/{id}/resolve             resolveIncident     Notifier  Declare over what no event will end: {"by":"…"}
             GET    /api/v1/silences                           listSilences        Notifier  Times in which people are not told of something
             POST   /api/v1/silences                           beginSilence        Notifier  Begin one: {"clusters":"orders*","until":"…","by":"…","reason":"…"}
             POST   /api/v1/silences/{id}/end                  endSilence          Notifier  End one before its time
