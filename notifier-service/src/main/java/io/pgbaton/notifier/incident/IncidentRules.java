@@ -33,7 +33,7 @@ public record IncidentRules(Duration grace, Duration settle) {
     }
 
     /// When partitions are added, a cluster's events go on in another one.
-    private static boolean isKnown(EventPosition position, Incident incident) {
+    static boolean isKnown(EventPosition position, Incident incident) {
         EventPosition known = incident.course().known();
         return position.partition() == known.partition() && position.offset() <= known.offset();
     }

@@ -6,6 +6,7 @@ import io.pgbaton.notifier.delivery.Delivery;
 import io.pgbaton.notifier.delivery.ReceivedRecord;
 import io.pgbaton.notifier.deliverylog.BufferedDeliveryLog;
 import io.pgbaton.notifier.deliverylog.LogUnavailable;
+import io.pgbaton.notifier.incident.Endings;
 import io.pgbaton.notifier.incident.EventPosition;
 import io.pgbaton.notifier.incident.Incident;
 import io.pgbaton.notifier.incident.IncidentKey;
@@ -54,18 +55,30 @@ public final class IncidentBook {
     /// What is known about an incident when a delivery is due.
     public record Around(Optional<Incident> incident, List<Incident> others, boolean heard) {}
 
+    /// What an event means for the incident that it is about, and the ends of others that come with it.
+    public record Meaning(Notice notice, List<Notice> endings) {}
+
     /// What each event turns out to mean, in their order; the same again when it is read again.
-    public synchronized List<Notice> read(List<ReceivedRecord> records, ClusterLabels labels, Instant now) {
+    public synchronized List<Meaning> read(List<ReceivedRecord> records, ClusterLabels labels, Instant now) {
         lookUp(records.stream()
                 .flatMap(received -> received.event().stream())
                 .map(ClusterEvent::cluster)
                 .collect(Collectors.toSet()));
-        List<Notice> notices = new ArrayList<>();
+        List<Meaning> meanings = new ArrayList<>();
         for (ReceivedRecord received : records) {
-            received.event().ifPresent(event -> notices.add(read(said(event, labels), received.position(), now)));
+            received.event().ifPresent(event -> meanings.add(meaning(said(event, labels), received.position(), now)));
         }
         save();
-        return notices;
+        return meanings;
+    }
+
+    private Meaning meaning(Notice said, EventPosition position, Instant now) {
+        Notice notice = read(said, position, now);
+        List<Notice> endings = new ArrayList<>();
+        for (Notice ending : Endings.of(said.event(), position, remembered.values())) {
+            endings.add(read(ending, position, now));
+        }
+        return new Meaning(notice, endings);
     }
 
     /// What may open an incident brings the labels that it is to keep.

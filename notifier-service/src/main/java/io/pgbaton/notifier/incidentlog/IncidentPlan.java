@@ -7,7 +7,6 @@ import io.pgbaton.notifier.delivery.ReceivedRecord;
 import io.pgbaton.notifier.dispatch.Outbox;
 import io.pgbaton.notifier.incident.EventPosition;
 import io.pgbaton.notifier.incident.IncidentRules;
-import io.pgbaton.notifier.incident.Notice;
 import io.pgbaton.notifier.route.Routing;
 import java.time.Duration;
 import java.time.Instant;
@@ -15,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /// Who is to be told of events, by what is known of the incidents they are about: programs at once, people when it has
 /// lasted.
@@ -23,20 +23,24 @@ public record IncidentPlan(IncidentBook incidents, SilenceBook silences, Inciden
 
     @Override
     public List<List<QueuedDelivery>> of(List<ReceivedRecord> records, Instant now) {
-        Iterator<Notice> notices = incidents.read(records, routing.get().labels(), now).iterator();
+        Iterator<IncidentBook.Meaning> meanings = incidents.read(records, routing.get().labels(), now).iterator();
         List<List<QueuedDelivery>> planned = new ArrayList<>();
         for (ReceivedRecord received : records) {
             received.event().ifPresent(event -> silences.read(event, now));
             planned.add(
                     received.event().isEmpty()
                             ? List.of()
-                            : queuedDeliveries(notices.next(), received.position(), now));
+                            : queuedDeliveries(meanings.next(), received.position(), now));
         }
         return planned;
     }
 
-    private List<QueuedDelivery> queuedDeliveries(Notice notice, EventPosition position, Instant now) {
-        return routing.get().deliveries(notice).stream()
+    private List<QueuedDelivery> queuedDeliveries(IncidentBook.Meaning meaning, EventPosition position, Instant now) {
+        // programs get what is on the bus, and nothing else
+        Stream<Delivery> endings = meaning.endings().stream()
+                .flatMap(ending -> routing.get().deliveries(ending).stream())
+                .filter(delivery -> delivery.target().followsIncidents());
+        return Stream.concat(routing.get().deliveries(meaning.notice()).stream(), endings)
                 .map(delivery -> new QueuedDelivery(delivery, position, Progress.fresh(now.plus(delay(delivery)))))
                 .toList();
     }

@@ -123,7 +123,8 @@ class PageDeskTest {
         EventPosition position = new EventPosition(0, offset.incrementAndGet());
         return incidents
                 .read(List.of(new ReceivedRecord(position, Optional.of(event))), ClusterLabels.NONE, now.get())
-                .getFirst();
+                .getFirst()
+                .notice();
     }
 
     private Delivery happens(EventKind kind, String cluster, Target to) {
