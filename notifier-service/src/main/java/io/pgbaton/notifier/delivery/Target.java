@@ -12,6 +12,9 @@ public record Target(String kind, String name) {
     /// These keep an alert until it is resolved; telling them that it is over wakes nobody.
     private static final Set<String> KEEPING_ALERTS = Set.of("pagerduty", "opsgenie");
 
+    /// The kinds that may show something as wrong until they are told that it is over.
+    public static final Set<String> SHOWING_STATE = Set.of("pagerduty", "opsgenie", "alertmanager", "post");
+
     private static final Set<String> READ_BY_PEOPLE = Set.of("mail", "slack", "teams", "post");
 
     public static Target mail(String address) {

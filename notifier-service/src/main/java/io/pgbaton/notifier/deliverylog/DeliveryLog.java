@@ -3,6 +3,7 @@ package io.pgbaton.notifier.deliverylog;
 import io.pgbaton.notifier.delivery.DeliveryStatus;
 import io.pgbaton.notifier.delivery.QueuedDelivery;
 import io.pgbaton.notifier.delivery.Target;
+import java.sql.Array;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.time.Duration;
@@ -165,8 +166,8 @@ public final class DeliveryLog {
         });
     }
 
-    /// Has deliveries made again, under the ids they had, and whatever has become of their incidents. Returns
-    /// how many.
+    /// Has deliveries made again, under the ids they had. Returns how many. Who shows a state is not told one that
+    /// has passed: nothing would follow that takes it back. Others are told whatever has become of the incident.
     public int replay(ReplayFilter wanted) throws LogUnavailable {
         OffsetDateTime begun = database.inTransaction(connection -> {
             try (PreparedStatement now = connection.prepareStatement("SELECT now()");
@@ -189,29 +190,42 @@ public final class DeliveryLog {
         return database.inTransaction(connection -> {
             try (PreparedStatement update = connection.prepareStatement("""
                     WITH again AS MATERIALIZED (
-                        SELECT * FROM notifier.deliveries
+                        SELECT *, target_kind = ANY (?) OR (follows AND EXISTS (
+                            SELECT 1 FROM notifier.incidents i WHERE i.id = n.incident AND i.status <> 'resolved'))
+                            AS of_incident
+                        FROM notifier.deliveries n
                         WHERE state <> 'pending' AND (state = 'dead' OR id = ? OR (? AND state = 'delivered'))
                           AND ? IN ('', id) AND ? IN ('', target_kind || ':' || target, target) AND ? IN ('', cluster)
                           AND since >= ? AND since < ?
+                          AND (target_kind <> ALL (?) OR incident = '' OR CASE turn
+                            WHEN 'resolves' THEN NOT EXISTS (
+                              SELECT 1 FROM notifier.incidents i JOIN notifier.incidents o USING (cluster, what, about)
+                              WHERE i.id = n.incident AND o.status <> 'resolved')
+                            ELSE EXISTS (
+                              SELECT 1 FROM notifier.incidents i WHERE i.id = n.incident AND i.status <> 'resolved') END)
                         ORDER BY since, bus_partition, bus_offset LIMIT ? FOR UPDATE),
                     kept AS (
                         INSERT INTO notifier.attempts (delivery_id, replay, number, at, result, reply, millis)
                         SELECT id, replays, attempts, finished_at, result, reply, millis FROM again
                         WHERE result IS NOT NULL ON CONFLICT DO NOTHING)
                     UPDATE notifier.deliveries d SET state = 'pending', attempts = 0, replays = d.replays + 1,
-                        incident = '', since = now(), due = now(), finished_at = NULL, why_dead = NULL,
+                        incident = CASE WHEN again.of_incident THEN d.incident ELSE '' END,
+                        since = now(), due = now(), finished_at = NULL, why_dead = NULL,
                         claimed_by = NULL, claimed_until = NULL, result = NULL, reply = NULL, millis = NULL,
                         event = coalesce(d.event, (SELECT e.event FROM notifier.events e WHERE e.id = d.event_id))
                     FROM again WHERE d.id = again.id
                     """)) {
-                update.setString(1, wanted.id());
-                update.setBoolean(2, wanted.delivered());
-                update.setString(3, wanted.id());
-                update.setString(4, wanted.target());
-                update.setString(5, wanted.cluster());
-                update.setObject(6, DeliveryRows.utc(wanted.since()));
-                update.setObject(7, before);
-                update.setInt(8, REPLAYED_AT_ONCE);
+                Array showingState = connection.createArrayOf("text", Target.SHOWING_STATE.toArray());
+                update.setArray(1, showingState);
+                update.setString(2, wanted.id());
+                update.setBoolean(3, wanted.delivered());
+                update.setString(4, wanted.id());
+                update.setString(5, wanted.target());
+                update.setString(6, wanted.cluster());
+                update.setObject(7, DeliveryRows.utc(wanted.since()));
+                update.setObject(8, before);
+                update.setArray(9, showingState);
+                update.setInt(10, REPLAYED_AT_ONCE);
                 return update.executeUpdate();
             }
         });

@@ -109,7 +109,9 @@ public final class IncidentTable {
                         SELECT 1 FROM notifier.deliveries d
                         WHERE d.incident = i.id AND d.incident <> '' AND d.follows
                           AND d.target_kind = ? AND d.target = ? AND d.turn IN ('opens', 'updates', 'escalates')
-                          AND d.state = 'delivered') AS heard
+                          AND (d.state = 'delivered' OR (d.replays > 0 AND EXISTS (
+                            SELECT 1 FROM notifier.attempts a
+                            WHERE a.delivery_id = d.id AND a.result = 'delivered')))) AS heard
                     FROM notifier.incidents i WHERE %s
                     """.formatted(which))) {
                 select.setString(1, target.kind());
