@@ -45,7 +45,12 @@ public record Target(String kind, String name) {
 
     /// Whoever was told that something is wrong also hears when it is over, whatever kinds of events he asked for.
     public boolean followsIncidents() {
-        return isForPeople() || kind.equals("alertmanager");
+        return isForPeople() || isReminded();
+    }
+
+    /// It is told again and again of what is open, and of that the log knows nothing.
+    public boolean isReminded() {
+        return kind.equals("alertmanager");
     }
 
     @Override

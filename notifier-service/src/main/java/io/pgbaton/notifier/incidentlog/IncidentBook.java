@@ -4,6 +4,7 @@ import io.pgbaton.contracts.ClusterEvent;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.notifier.delivery.Delivery;
 import io.pgbaton.notifier.delivery.ReceivedRecord;
+import io.pgbaton.notifier.delivery.Target;
 import io.pgbaton.notifier.deliverylog.BufferedDeliveryLog;
 import io.pgbaton.notifier.deliverylog.LogUnavailable;
 import io.pgbaton.notifier.incident.Endings;
@@ -179,10 +180,21 @@ public final class IncidentBook {
         return known != null && known.id().equals(notice.incident()) && known.isOver();
     }
 
-    /// All that is open in the fleet; nothing while the table is away.
-    public List<Incident> open(int most) {
+    /// All that is open in the fleet, as it stands for a target; nothing while the table is away.
+    public List<Around> open(Target target, int most) {
+        if (!deliveryLog.isAvailable()) {
+            return List.of();
+        }
         try {
-            return deliveryLog.isAvailable() ? table.list(false, most) : List.of();
+            IncidentTable.Known known = table.all(target, most);
+            return known.incidents().stream()
+                    .collect(Collectors.groupingBy(incident -> incident.key().cluster()))
+                    .values()
+                    .stream()
+                    .flatMap(ofCluster -> ofCluster.stream()
+                            .filter(incident -> !incident.isOver())
+                            .map(incident -> around(incident.id(), ofCluster, known.heard())))
+                    .toList();
         } catch (LogUnavailable e) {
             deliveryLog.away(e);
             return List.of();

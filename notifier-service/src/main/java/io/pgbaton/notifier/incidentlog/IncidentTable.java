@@ -102,6 +102,11 @@ public final class IncidentTable {
         return known(target, "cluster = ? AND (" + LATELY + " OR id = ?)", cluster.name(), incident);
     }
 
+    /// Of the whole fleet: what is open first, and of that the newest.
+    Known all(Target target, int most) throws LogUnavailable {
+        return known(target, LATELY + " ORDER BY status = 'resolved', since DESC LIMIT " + most);
+    }
+
     private Known known(Target target, String which, String... values) throws LogUnavailable {
         return database.inTransaction(connection -> {
             try (PreparedStatement select = connection.prepareStatement("""

@@ -111,8 +111,10 @@ public final class PageDesk implements Courier {
         if (hour.isAfter(now) && delivery.target().isForPeople() && wakes) {
             return new Verdict.Later(hour, "outside the hours of " + delivery.subscription());
         }
+        // a reminder may have made it fire, and an end of what does not fire wakes nobody
+        boolean reminded = delivery.target().isReminded() && delivery.notice().turn() == Turn.RESOLVES;
         IncidentFacts.Hearing hearing =
-                around.heard() ? IncidentFacts.Hearing.HEARD : routing.get().missed(delivery);
+                around.heard() || reminded ? IncidentFacts.Hearing.HEARD : routing.get().missed(delivery);
         IncidentFacts situation = new IncidentFacts(around.incident(), around.others(), hearing, silences.inForce());
         Verdict verdict = new Judgement(situation, now).of(delivery.notice());
         return verdict instanceof Verdict.Tell && delivery.notice().turn() == Turn.ESCALATES

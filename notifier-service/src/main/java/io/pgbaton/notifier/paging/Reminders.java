@@ -3,6 +3,7 @@ package io.pgbaton.notifier.paging;
 import io.pgbaton.notifier.config.Subscriptions;
 import io.pgbaton.notifier.delivery.Target;
 import io.pgbaton.notifier.endpoint.Transport;
+import io.pgbaton.notifier.incident.Causes;
 import io.pgbaton.notifier.incident.Incident;
 import io.pgbaton.notifier.incident.Notice;
 import io.pgbaton.notifier.incident.Turn;
@@ -44,7 +45,7 @@ public final class Reminders {
         try {
             Subscriptions inForce = subscriptions.get();
             // anew for each: things end while one of them is slow, and must not fire again at the next
-            inForce.directory().remind(target -> concerning(target, open(), inForce), transport);
+            inForce.directory().remind(target -> concerning(target, open(target), inForce), transport);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {
@@ -52,9 +53,14 @@ public final class Reminders {
         }
     }
 
-    private List<Notice> open() {
+    /// What follows from something else does not begin to fire by a reminder; what fires already goes on.
+    private List<Notice> open(Target target) {
         Instant now = transport.clock().instant();
-        return incidents.open(MOST).stream()
+        return incidents.open(target, MOST).stream()
+                .flatMap(around -> around
+                        .incident()
+                        .filter(incident -> around.heard() || Causes.of(incident, around.others(), now).isEmpty())
+                        .stream())
                 .map(Reminders::notice)
                 .filter(notice -> silences.inForce().stream().noneMatch(silence -> silence.covers(notice, now)))
                 .toList();
