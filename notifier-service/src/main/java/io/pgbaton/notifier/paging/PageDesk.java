@@ -67,19 +67,22 @@ public final class PageDesk implements Courier {
         if (!delivery.target().followsIncidents()) {
             return courier.deliver(delivery);
         }
-        if (delivery.target().isForPeople() && routing.get().isForDigest(delivery) && !isDigest(delivery)) {
-            return new AttemptOutcome.Withheld(DigestRows.WAITS);
-        }
-        if (knowsTheEnd(delivery)) {
+        if (!isLine(delivery) && knowsTheEnd(delivery)) {
             return new AttemptOutcome.Withheld("told already that it is over, with others");
         }
         Judged judged = judged(delivery);
         return switch (judged.verdict) {
+            case Verdict.Tell _ when isLine(delivery) -> new AttemptOutcome.Withheld(DigestRows.WAITS);
             case Verdict.Tell _ ->
                 delivery.target().isForPeople() ? tell(judged.delivery) : courier.deliver(judged.delivery);
             case Verdict.Later(Instant at, String why) -> new AttemptOutcome.Postponed(at, why);
             case Verdict.Never(String why) -> new AttemptOutcome.Withheld(why);
         };
+    }
+
+    /// Whether it is told in a digest, and not by itself.
+    private boolean isLine(Delivery delivery) {
+        return delivery.target().isForPeople() && routing.get().isForDigest(delivery) && !isDigest(delivery);
     }
 
     /// A delivery with what is known of its incident, and whether it is told.
@@ -105,17 +108,24 @@ public final class PageDesk implements Courier {
 
     private Verdict judge(Delivery delivery, IncidentBook.Around around) {
         Instant now = clock.instant();
+        // a reminder may have made it fire, and an end of what does not fire wakes nobody
+        boolean reminded = delivery.target().isReminded() && delivery.notice().turn() == Turn.RESOLVES;
+        IncidentFacts.Hearing hearing =
+                around.heard() || reminded ? IncidentFacts.Hearing.HEARD : routing.get().missed(delivery);
+        IncidentFacts situation = new IncidentFacts(around.incident(), around.others(), hearing, silences.inForce());
+        if (isLine(delivery)) {
+            return new Judgement(situation, now).ofLine(delivery.notice());
+        }
         Instant hour = routing.get().hour(delivery, now);
         boolean wakes =
                 !(delivery.target().keepsAlerts() && delivery.notice().turn().calms());
         if (hour.isAfter(now) && delivery.target().isForPeople() && wakes) {
             return new Verdict.Later(hour, "outside the hours of " + delivery.subscription());
         }
-        // a reminder may have made it fire, and an end of what does not fire wakes nobody
-        boolean reminded = delivery.target().isReminded() && delivery.notice().turn() == Turn.RESOLVES;
-        IncidentFacts.Hearing hearing =
-                around.heard() || reminded ? IncidentFacts.Hearing.HEARD : routing.get().missed(delivery);
-        IncidentFacts situation = new IncidentFacts(around.incident(), around.others(), hearing, silences.inForce());
+        if (isDigest(delivery)) {
+            // its lines were judged when they happened: a silence that began since is not about them
+            return new Verdict.Tell();
+        }
         Verdict verdict = new Judgement(situation, now).of(delivery.notice());
         return verdict instanceof Verdict.Tell && delivery.notice().turn() == Turn.ESCALATES
                 ? incidents

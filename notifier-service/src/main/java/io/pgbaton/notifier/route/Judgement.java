@@ -20,18 +20,12 @@ public record Judgement(IncidentFacts situation, Instant now) {
 
     public Verdict of(Notice notice) {
         Optional<Incident> incident = situation.incident();
-        Optional<Silence> silence = situation.silences().stream()
-                .filter(each -> each.covers(notice, now))
-                .findFirst();
+        Optional<Silence> silence = silence(notice);
         if (notice.turn().calms() && incident.isPresent()) {
             return calm(notice, incident.get(), silence);
         }
         if (silence.isPresent()) {
-            boolean over = notice.turn() == Turn.PASSES
-                    || incident.filter(Incident::isOver).isPresent();
-            return over
-                    ? new Verdict.Never(silence.get().inWords())
-                    : later(silence.get().until(), silence.get().inWords());
+            return silenced(notice, silence.get());
         }
         if (notice.turn() == Turn.ESCALATES
                 && !isUrgent(notice)
@@ -43,6 +37,28 @@ public record Judgement(IncidentFacts situation, Instant now) {
                 .or(() -> incident.flatMap(one -> Causes.of(one, situation.others(), now))
                         .map(cause -> later(now.plus(AGAIN), "a consequence of " + cause.key())))
                 .orElse(new Verdict.Tell());
+    }
+
+    /// Whether it gets a line in a digest: all does that nobody silenced, and the end of what began before that.
+    public Verdict ofLine(Notice notice) {
+        return silence(notice)
+                .filter(silence -> !notice.turn().calms() || !beganBefore(silence))
+                .map(silence -> silenced(notice, silence))
+                .orElse(new Verdict.Tell());
+    }
+
+    private boolean beganBefore(Silence silence) {
+        return situation.incident().filter(incident -> incident.course().since().isBefore(silence.from())).isPresent();
+    }
+
+    private Optional<Silence> silence(Notice notice) {
+        return situation.silences().stream().filter(each -> each.covers(notice, now)).findFirst();
+    }
+
+    private Verdict silenced(Notice notice, Silence silence) {
+        boolean over = notice.turn() == Turn.PASSES
+                || situation.incident().filter(Incident::isOver).isPresent();
+        return over ? new Verdict.Never(silence.inWords()) : later(silence.until(), silence.inWords());
     }
 
     /// What comes back soon is the same incident, and has no other escalation.
