@@ -12,6 +12,7 @@ import io.pgbaton.failover.decide.state.FailoverRules;
 import io.pgbaton.failover.decide.state.LeaseFinding;
 import io.pgbaton.failover.decide.state.Milestone;
 import io.pgbaton.failover.decide.state.Situation;
+import io.pgbaton.failover.evidence.Condition;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -85,6 +86,23 @@ public record FailoverHold(Reason reason, String details, String advice) {
                 .because(reason)
                 .with("advice", advice));
         draft.explainNow(explanation(situation), reason.name() + situation.now().instant());
+    }
+
+    /// Who heard that the primary is lost hears that it serves again, though no election was held. That its agent
+    /// speaks is not enough.
+    static void tellReturn(Situation situation, DecisionBuilder draft) {
+        Milestone told = Milestone.of(Milestone.Kind.REFUSAL_TOLD);
+        if (!situation.isMarked(told) || !situation.of(situation.primary()).is(Condition.WRITABLE)) {
+            return;
+        }
+        draft.clear(told);
+        draft.tell(EventDraft.of(
+                        EventKind.FAILOVER_ABORTED,
+                        situation.primaryName() + " is back and stays primary, still under term "
+                                + situation.view().term())
+                .about(situation.primary())
+                .occurring(situation.now().instant().toString())
+                .because(Reason.PRIMARY_CAME_BACK));
     }
 
     /// A hold keeps an election from being opened at all.

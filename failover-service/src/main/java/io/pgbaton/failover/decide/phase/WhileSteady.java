@@ -134,9 +134,7 @@ public final class WhileSteady {
     }
 
     private void keepInOrder() {
-        if (situation.isMarked(Milestone.of(Milestone.Kind.REFUSAL_TOLD))) {
-            draft.clear(Milestone.of(Milestone.Kind.REFUSAL_TOLD));
-        }
+        FailoverHold.tellReturn(situation, draft);
         if (situation.isMarked(Milestone.of(Milestone.Kind.ALONE_CHOSEN)) && isFollowed()) {
             draft.clear(Milestone.of(Milestone.Kind.ALONE_CHOSEN));
         }

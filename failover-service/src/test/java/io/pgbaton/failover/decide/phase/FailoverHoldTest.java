@@ -51,6 +51,23 @@ class FailoverHoldTest {
     }
 
     @Test
+    void aPrimaryThatComesBackWhileNothingWasBegunIsToldOfEachTime() {
+        world.ask(new Request.Pause("new switches", null));
+        world.run(SOON);
+        for (int times = 1; times <= 2; times++) {
+            // the standbys keep its lease running
+            world.get(1).cut = true;
+            world.run(Duration.ofSeconds(20));
+            assertThat(world.told(EventKind.FAILOVER_REFUSED)).isEqualTo(times);
+
+            world.get(1).cut = false;
+            world.run(Duration.ofSeconds(20));
+            assertThat(world.isSteady(1)).isTrue();
+            assertThat(world.told(EventKind.FAILOVER_ABORTED)).isEqualTo(times);
+        }
+    }
+
+    @Test
     void aPauseOutlivesTheServiceAndEndsByItself() {
         world.ask(new Request.Pause("maintenance", world.now().plusSeconds(120)));
         world.run(SOON);
