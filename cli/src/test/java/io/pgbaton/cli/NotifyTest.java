@@ -187,6 +187,19 @@ class NotifyTest {
     }
 
     @Test
+    void theLogIsNarrowedAndReadPageByPage() {
+        notifier.paging("/api/v1/deliveries", List.of(MESSAGE), "/api/v1/deliveries?before=here")
+                .answering("/api/v1/deliveries", List.of(MESSAGE));
+
+        Run run = run("log", "--state", "dead", "--target", "webhook:hook", "--since", "2h", "--limit", "2000");
+
+        assertThat(run.out().lines()).filteredOn(line -> line.contains("dlv_1")).hasSize(2);
+        assertThat(notifier.asked().getFirst())
+                .startsWith("GET /api/v1/deliveries?limit=1000&event=&state=dead&target=webhook%3Ahook&since=");
+        assertThat(notifier.asked()).last().isEqualTo("GET /api/v1/deliveries?before=here");
+    }
+
+    @Test
     void anIncidentIsDeclaredOver() {
         notifier.answering("/api/v1/incidents/inc_1/resolve", Map.of("resolved", "inc_1"));
 

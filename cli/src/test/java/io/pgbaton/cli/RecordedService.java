@@ -39,7 +39,13 @@ final class RecordedService implements AutoCloseable {
 
     private final List<String> warnings = Collections.synchronizedList(new ArrayList<>());
 
-    private record Answer(int status, Object record) {}
+    /// `next` is where a list goes on; empty: nowhere.
+    private record Answer(int status, Object record, String next) {
+
+        Answer(int status, Object record) {
+            this(status, record, "");
+        }
+    }
 
     RecordedService() {
         this("http", HttpServer::create);
@@ -74,6 +80,12 @@ final class RecordedService implements AutoCloseable {
         }
         server.createContext("/", this::answer);
         server.start();
+    }
+
+    /// A page of a list that goes on.
+    RecordedService paging(String path, Object rows, String next) {
+        queue(path, new Answer(200, rows, next));
+        return this;
     }
 
     String url() {
@@ -145,6 +157,9 @@ final class RecordedService implements AutoCloseable {
         logins.add(Objects.requireNonNullElse(exchange.getRequestHeaders().getFirst("Authorization"), ""));
         Answer answer = next(exchange.getRequestURI().getPath());
         byte[] json = JsonCodec.write(answer.record());
+        if (!answer.next().isEmpty()) {
+            exchange.getResponseHeaders().add("Link", "<" + answer.next() + ">; rel=\"next\"");
+        }
         warnings.forEach(line -> exchange.getResponseHeaders().add("pgbaton-warning", line));
         exchange.sendResponseHeaders(answer.status(), json.length);
         exchange.getResponseBody().write(json);

@@ -1,5 +1,5 @@
 // The page of notifications: what is wrong and who has taken it on, what nobody is told of, and who was told what.
-import { get, post, query } from "./api.js";
+import { get, getRows, post, query } from "./api.js";
 import { openDialog } from "./dialog.js";
 import { el, millis, sign, when } from "./dom.js";
 import { atMostOnceASecond } from "./eventlist.js";
@@ -12,6 +12,21 @@ const DELIVERY_SIGNS = { delivered: "check", pending: "swap", dead: "cross", wit
 const at = (id) => document.getElementById(id);
 const mayAct = at("notifications").dataset.operates === "true";
 const problem = at("problem");
+const MOST_PAGES = 100;
+/** How many pages of each list are shown. */
+const shown = { incidents: 1, deliveries: 1 };
+
+/** The first pages of a list, and whether it goes on. */
+async function pages(path, count) {
+  const all = [];
+  let next = path;
+  for (let page = 0; next && page < count; page++) {
+    const found = await getRows(next);
+    all.push(...found.rows);
+    next = found.next;
+  }
+  return { rows: all, more: Boolean(next) };
+}
 
 function row(kind, mark, words, ...rest) {
   return el("li." + kind, {}, el("span.pill", {}, sign(mark), words), ...rest);
@@ -50,12 +65,14 @@ function list(id, rows, draw, none) {
 async function refresh() {
   try {
     const [incidents, silences, deliveries] = await Promise.all([
-      get("/api/v1/incidents" + query({ all: at("all-incidents").checked || "" })),
+      pages("/api/v1/incidents" + query({ limit: 100, all: at("all-incidents").checked || "" }), shown.incidents),
       get("/api/v1/silences"),
-      get("/api/v1/deliveries" + query({ limit: 100, event: at("about").value.trim() }))]);
-    list("incidents", incidents, incident, "Nothing is wrong that anybody was told of.");
+      pages("/api/v1/deliveries" + query({ limit: 100, event: at("about").value.trim() }), shown.deliveries)]);
+    list("incidents", incidents.rows, incident, "Nothing is wrong that anybody was told of.");
     list("silences", silences, silence, "People are told of everything.");
-    at("deliveries").replaceChildren(...(deliveries.length ? deliveries.map(delivery)
+    at("older-incidents").hidden = !incidents.more;
+    at("older-deliveries").hidden = !deliveries.more;
+    at("deliveries").replaceChildren(...(deliveries.rows.length ? deliveries.rows.map(delivery)
       : [el("tr", {}, el("td", { colspan: 7 }, at("about").value ? "Nobody was told of that." : "Nobody has been told of anything yet."))]));
     problem.hidden = true;
   } catch (error) {
@@ -79,7 +96,7 @@ function openSilence() {
       { name: "hours", label: "For", options: [["1", "1 hour"], ["4", "4 hours"], ["24", "a day"], ["168", "a week"]] },
       { name: "reason", label: "Reason", required: true, maxlength: 200 }],
     check: async ({ clusters, hours }) => {
-      const open = (await get("/api/v1/incidents")).filter((one) => covers(clusters, one.cluster));
+      const open = (await pages("/api/v1/incidents", MOST_PAGES)).rows.filter((one) => covers(clusters, one.cluster));
       return { good: true, lines: [`People hear nothing of ${clusters} for ${hours} h.`,
         `${open.length} open incident${open.length === 1 ? " is" : "s are"} there now.`] };
     },
@@ -92,6 +109,7 @@ function openSilence() {
 
 at("silence")?.addEventListener("click", openSilence);
 for (const id of ["all-incidents", "about"]) at(id).addEventListener("change", refresh);
+for (const name of Object.keys(shown)) at("older-" + name).addEventListener("click", () => { shown[name]++; refresh(); });
 await refresh();
 listen("/live/events", ["happened"], atMostOnceASecond(refresh));
 setInterval(refresh, EVERY_MS);

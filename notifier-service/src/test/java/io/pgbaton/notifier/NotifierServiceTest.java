@@ -19,8 +19,11 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
@@ -193,5 +196,40 @@ class NotifierServiceTest {
         await().atMost(PATIENCE).until(() -> !get("/api/v1/incidents").body().contains(id));
         assertThat(get("/api/v1/incidents?all=true").body()).contains("says that this is over: so it is");
         assertThat(ask("POST", resolve, "{\"by\":\"alice\"}", "", "").statusCode()).isEqualTo(409);
+    }
+
+    /// The ids of all pages, by their links.
+    private List<String> all(String first) throws IOException {
+        List<String> ids = new ArrayList<>();
+        Optional<String> next = Optional.of(first);
+        while (next.isPresent() && ids.size() < 100) {
+            HttpResponse<String> page = get(next.get());
+            JsonCodec.mapper().readTree(page.body()).forEach(row -> ids.add(row.path("id").asText()));
+            next = page.headers().firstValue("Link").map(link -> link.substring(1, link.indexOf('>')));
+        }
+        return ids;
+    }
+
+    @Test
+    void listsGoOnPageByPageAndAreNotSentTwice() throws IOException {
+        await().atMost(PATIENCE).until(() -> get("/q/health/ready").statusCode() == 200);
+        for (String standby : List.of("a", "b", "c", "d", "e")) {
+            publish(Events.of(EventKind.CHILD_NODE_DISCONNECT, "service-test", "standby " + standby + " detached"));
+        }
+        String deliveries = "/api/v1/deliveries?cluster=service-test&event=child_node_disconnect&target=webhook:sink";
+        await().atMost(PATIENCE)
+                .until(() -> all(deliveries + "&state=delivered").size() == 5);
+
+        for (String list : List.of(deliveries, "/api/v1/incidents?cluster=service-test")) {
+            assertThat(json(list + "&limit=2")).hasSize(2);
+            assertThat(all(list + "&limit=2")).hasSize(5).isEqualTo(all(list));
+            assertThat(all(list + "&since=2999-01-01T00:00:00Z")).isEmpty();
+            assertThat(get(list + "&before=nowhere").statusCode()).isEqualTo(400);
+            String tag = get(list).headers().firstValue("ETag").orElseThrow();
+            assertThat(ask("GET", list, "", "If-None-Match", tag).statusCode()).isEqualTo(304);
+            assertThat(ask("GET", list + "&limit=2", "", "If-None-Match", tag).statusCode()).isEqualTo(200);
+        }
+        assertThat(all(deliveries + "&state=dead")).isEmpty();
+        assertThat(all("/api/v1/deliveries?target=nobody")).isEmpty();
     }
 }

@@ -5,6 +5,7 @@ import io.pgbaton.contracts.id.ClusterId;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,6 +15,8 @@ import org.jspecify.annotations.Nullable;
 public final class NotifierClient {
 
     private static final String SUBSCRIPTIONS = "/api/v1/subscriptions";
+    private static final int ROWS_AT_ONCE = 1_000;
+    private static final int MOST_PAGES = 1_000;
 
     private final ServiceClient service;
 
@@ -51,13 +54,42 @@ public final class NotifierClient {
         public record Tried(int number, Instant at, String result, String reply, long millis) {}
     }
 
-    /// Newest first: all, or those of the event with this id or of this kind, and about this cluster.
-    public PartialList<LoggedMessage> log(int limit, String event, Optional<ClusterId> cluster) {
-        return service.get("/api/v1/deliveries?limit=" + limit + "&event="
-                        + URLEncoder.encode(event, StandardCharsets.UTF_8)
-                        + cluster.map(one -> "&cluster=" + one).orElse(""))
-                .orRefusal()
-                .each(LoggedMessage.class);
+    /// Which rows of the log: of the event with this id or of this kind, and so on. What is empty does not matter.
+    public record LogFilter(
+            String event, Optional<ClusterId> cluster, String state, String target, Optional<Instant> since) {
+
+        private String query() {
+            return "&event=" + URLEncoder.encode(event, StandardCharsets.UTF_8)
+                    + given("cluster", cluster.map(ClusterId::name).orElse(""))
+                    + given("state", state)
+                    + given("target", target)
+                    + given("since", since.map(Instant::toString).orElse(""));
+        }
+
+        private static String given(String name, String value) {
+            return value.isEmpty() ? "" : "&" + name + "=" + URLEncoder.encode(value, StandardCharsets.UTF_8);
+        }
+    }
+
+    /// Newest first.
+    public PartialList<LoggedMessage> log(int limit, LogFilter filter) {
+        String first = "/api/v1/deliveries?limit=" + Math.min(limit, ROWS_AT_ONCE) + filter.query();
+        return pages(first, limit, LoggedMessage.class);
+    }
+
+    /// Page by page, until there are enough.
+    private <T> PartialList<T> pages(String first, int most, Class<T> type) {
+        List<T> all = new ArrayList<>();
+        List<PartialList.Odd> odd = new ArrayList<>();
+        Optional<String> next = Optional.of(first);
+        for (int page = 0; next.isPresent() && all.size() < most && page < MOST_PAGES; page++) {
+            ServiceResponse answer = service.get(next.get()).orRefusal();
+            PartialList<T> read = answer.each(type);
+            all.addAll(read.all());
+            odd.addAll(read.odd());
+            next = answer.nextPage();
+        }
+        return new PartialList<>(all.subList(0, Math.min(most, all.size())), odd);
     }
 
     public record Checked(int subscriptions, int receivers) {}
@@ -176,8 +208,8 @@ public final class NotifierClient {
             String details) {}
 
     /// Newest first; those that are over only when `all`.
-    public List<OpenIncident> incidents(boolean all) {
-        return List.of(service.get("/api/v1/incidents?all=" + all).orRefusal().as(OpenIncident[].class));
+    public PartialList<OpenIncident> incidents(boolean all) {
+        return pages("/api/v1/incidents?all=" + all, Integer.MAX_VALUE, OpenIncident.class);
     }
 
     public void acknowledge(String incident, String by) {

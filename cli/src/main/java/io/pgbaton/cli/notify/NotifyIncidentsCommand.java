@@ -1,6 +1,7 @@
 package io.pgbaton.cli.notify;
 
 import io.pgbaton.cli.client.NotifierClient.OpenIncident;
+import io.pgbaton.cli.client.PartialList;
 import io.pgbaton.cli.outcome.CommandFailed;
 import io.pgbaton.cli.outcome.ExitCode;
 import io.pgbaton.cli.output.Colour;
@@ -57,7 +58,9 @@ public final class NotifyIncidentsCommand implements Verb {
             return ExitCode.SUCCESS;
         }
         Table table = new Table("ID", "Cluster", "What", "About", "Status", "Times", "Since", "Details");
-        for (OpenIncident each : session.notifier().incidents(all)) {
+        PartialList<OpenIncident> incidents = session.notifier().incidents(all);
+        incidents.odd().forEach(odd -> session.progress("an incident of " + odd.line()));
+        for (OpenIncident each : incidents.all()) {
             table.row(
                     each.status().equals("open") ? Colour.BAD : Colour.NONE,
                     List.of(

@@ -1,5 +1,6 @@
 package io.pgbaton.cli.notify;
 
+import io.pgbaton.cli.client.NotifierClient.LogFilter;
 import io.pgbaton.cli.client.NotifierClient.LoggedMessage;
 import io.pgbaton.cli.client.PartialList;
 import io.pgbaton.cli.option.NumberRange;
@@ -11,6 +12,8 @@ import io.pgbaton.cli.session.Session;
 import io.pgbaton.cli.session.Verb;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -24,16 +27,29 @@ import picocli.CommandLine.Option;
             "  pgbaton notify log",
             "  pgbaton notify log --event failover_promote --limit 100",
             "  pgbaton notify log --cluster orders",
+            "  pgbaton notify log --state dead --since 2h",
             "  pgbaton notify log --json                          with every attempt, times in UTC"
         })
 public final class NotifyLogCommand implements Verb {
 
-    private static final int MOST = 1_000;
+    private static final int MOST = 10_000;
 
     private final Session session;
 
     @Option(names = "--event", paramLabel = "NAME|ID", description = "messages about events of this kind, or this one")
     private String event = "";
+
+    @Option(names = "--state", paramLabel = "STATE", description = "those that are pending, delivered, dead or withheld")
+    private String state = "";
+
+    @Option(names = "--target", paramLabel = "TARGET", description = "those to this receiver")
+    private String target = "";
+
+    @Option(
+            names = "--since",
+            paramLabel = "TIME",
+            description = "those since then: 2h is two hours ago; or a time such as 2026-11-27T03:00")
+    private @Nullable String since;
 
     @Option(names = "--limit", paramLabel = "N", description = "how many at most (20)")
     private int limit = 20;
@@ -47,8 +63,10 @@ public final class NotifyLogCommand implements Verb {
 
     @Override
     public ExitCode call() {
+        LogFilter filter = new LogFilter(
+                event, session.namedCluster(), state, target, Optional.ofNullable(since).map(NotifyReplayCommand::from));
         PartialList<LoggedMessage> log =
-                session.notifier().log(NumberRange.within("--limit", limit, 1, MOST), event, session.namedCluster());
+                session.notifier().log(NumberRange.within("--limit", limit, 1, MOST), filter);
         log.odd().forEach(odd -> session.progress("a message of " + odd.line()));
         if (json) {
             session.screen().out().println(JsonText.of(log.all()));

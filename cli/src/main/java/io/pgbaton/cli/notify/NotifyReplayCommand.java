@@ -64,7 +64,8 @@ public final class NotifyReplayCommand implements Verb {
         return ExitCode.SUCCESS;
     }
 
-    private static Instant from(String written) {
+    /// The time that `--since` means.
+    static Instant from(String written) {
         Instant now = Instant.now();
         return written.matches("\\d+(s|min|h|d)")
                 ? now.minus(TimeSpan.parse("--since", written))

@@ -5,6 +5,8 @@ import io.pgbaton.contracts.json.JsonCodec;
 import io.pgbaton.notifier.NotifierService;
 import io.pgbaton.notifier.delivery.AttemptOutcome;
 import io.pgbaton.notifier.incident.Incident;
+import io.pgbaton.notifier.listing.ListAnswer;
+import io.pgbaton.notifier.listing.ListQuestion;
 import io.pgbaton.notifier.operate.Operations;
 import io.pgbaton.notifier.operate.TakingOn;
 import io.pgbaton.service.login.CurrentCaller;
@@ -16,8 +18,11 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.UriInfo;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
@@ -28,8 +33,6 @@ import org.jspecify.annotations.Nullable;
 @Path("/api/v1/incidents")
 @Blocking
 public class IncidentsResource {
-
-    private static final int MOST = 1_000;
 
     private final NotifierService service;
     private final CurrentCaller callers;
@@ -69,12 +72,18 @@ public class IncidentsResource {
     record Taken(String by) {}
 
     @GET
-    public Response list(@QueryParam("all") @DefaultValue("false") boolean all) {
+    public Response list(
+            @QueryParam("all") @DefaultValue("false") boolean all, @Context UriInfo asked, @Context HttpHeaders headers) {
+        ListQuestion page;
+        try {
+            page = ListAnswer.question(asked, ListQuestion.MOST);
+        } catch (IllegalArgumentException e) {
+            return Answers.wrong(String.valueOf(e.getMessage()));
+        }
+        String cluster = ListAnswer.parameter(asked, "cluster");
         return Answers.of(
                 service,
-                operations -> Answers.good(operations.incidents().list(all, MOST).stream()
-                        .map(Listed::of)
-                        .toList()));
+                operations -> ListAnswer.of(operations.incidents().list(all, cluster, page).map(Listed::of), asked, headers));
     }
 
     @POST

@@ -1,5 +1,7 @@
 package io.pgbaton.notifier.deliverylog;
 
+import io.pgbaton.notifier.listing.ListPage;
+import io.pgbaton.notifier.listing.ListQuestion;
 import java.sql.Array;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -11,13 +13,13 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiConsumer;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /// Answers questions about the delivery log.
 public final class DeliveryLogReader {
-
-    private static final String NEWEST = "ORDER BY since DESC, bus_offset DESC, id LIMIT ?";
 
     private final Database database;
 
@@ -25,41 +27,25 @@ public final class DeliveryLogReader {
         this.database = new Database(source);
     }
 
-    /// Which deliveries are asked for: the newest `limit`, of the event with this id or of this kind, about this
-    /// cluster; empty: all.
-    public record Question(int limit, String event, String cluster) {
+    /// Which deliveries are asked for: of the event with this id or of this kind, about this cluster, in this state, to
+    /// this target (`kind:name`, or the name). What is empty does not matter.
+    public record Filter(String event, String cluster, String state, String target) {}
 
-        private String where() {
-            if (event.isEmpty() && cluster.isEmpty()) {
-                return "";
+    public ListPage<LoggedDelivery> find(Filter filter, ListQuestion page) throws LogUnavailable {
+        StringBuilder select = new StringBuilder("SELECT *, bus_offset AS place FROM notifier.deliveries WHERE true");
+        List<String> values = new ArrayList<>();
+        BiConsumer<String, String> narrow = (condition, value) -> {
+            if (!value.isEmpty()) {
+                select.append(" AND ").append(condition);
+                condition.chars().filter(letter -> letter == '?').forEach(_ -> values.add(value));
             }
-            String kind = event.isEmpty() ? "? = ''" : "kind = ?";
-            String of = cluster.isEmpty() ? "? = ''" : "event ->> 'cluster' = ?";
-            // by the events, which are fewer
-            return """
-                    WHERE event_id = ANY (ARRAY(SELECT ?::text UNION ALL
-                        (SELECT id FROM notifier.events WHERE %s AND %s ORDER BY since DESC LIMIT ?)))
-                      AND ? IN ('', cluster)
-                    """.formatted(kind, of);
-        }
-    }
-
-    public List<LoggedDelivery> find(Question question) throws LogUnavailable {
-        return database.inTransaction(connection -> {
-            try (PreparedStatement select =
-                    connection.prepareStatement("SELECT * FROM notifier.deliveries " + question.where() + NEWEST)) {
-                int at = 0;
-                if (!question.where().isEmpty()) {
-                    select.setString(++at, question.event());
-                    select.setString(++at, question.event());
-                    select.setString(++at, question.cluster());
-                    select.setInt(++at, question.limit());
-                    select.setString(++at, question.cluster());
-                }
-                select.setInt(++at, question.limit());
-                return read(connection, select);
-            }
-        });
+        };
+        // by the events, which are fewer and have the indexes
+        narrow.accept("event_id IN (SELECT ?::text UNION ALL SELECT id FROM notifier.events WHERE kind = ?)", filter.event());
+        narrow.accept("event_id IN (SELECT id FROM notifier.events WHERE event ->> 'cluster' = ?)", filter.cluster());
+        narrow.accept("state = ?", filter.state());
+        narrow.accept("? IN (target_kind || ':' || target, target)", filter.target());
+        return database.inTransaction(connection -> read(connection, page, select.toString(), values));
     }
 
     public Backlog backlog() throws LogUnavailable {
@@ -74,30 +60,22 @@ public final class DeliveryLogReader {
         });
     }
 
-    private static List<LoggedDelivery> read(Connection connection, PreparedStatement select) throws SQLException {
-        Map<String, List<LoggedDelivery.Tried>> tried = new HashMap<>();
-        List<LoggedDelivery> deliveries = new ArrayList<>();
+    private static ListPage<LoggedDelivery> read(
+            Connection connection, ListQuestion page, String select, List<String> values) throws SQLException {
         Map<String, LoggedDelivery.Tried> only = new HashMap<>();
-        try (ResultSet row = select.executeQuery()) {
-            while (row.next()) {
-                deliveries.add(delivery(row));
-                if (row.getString("result") != null) {
-                    only.put(row.getString("id"), attempt(row, "attempts", "finished_at"));
-                }
+        ListPage<LoggedDelivery> deliveries = page.find(connection, select, values, row -> {
+            if (row.getString("result") != null) {
+                only.put(row.getString("id"), attempt(row, "attempts", "finished_at"));
             }
-        }
-        deliveries.forEach(each -> tried.put(each.id(), new ArrayList<>()));
+            return Optional.of(delivery(row));
+        });
+        Map<String, List<LoggedDelivery.Tried>> tried = new HashMap<>();
+        deliveries.rows().forEach(each -> tried.put(each.id(), new ArrayList<>()));
         addAttempts(connection, tried);
         only.forEach((id, attempt) ->
                 tried.computeIfAbsent(id, _ -> new ArrayList<>()).add(attempt));
-        return deliveries.stream()
-                .map(each -> new LoggedDelivery(
-                        each.id(),
-                        each.about(),
-                        each.addressed(),
-                        each.state(),
-                        tried.getOrDefault(each.id(), List.of())))
-                .toList();
+        return deliveries.map(each -> new LoggedDelivery(
+                each.id(), each.about(), each.addressed(), each.state(), tried.getOrDefault(each.id(), List.of())));
     }
 
     private static void addAttempts(Connection connection, Map<String, List<LoggedDelivery.Tried>> tried)

@@ -1,17 +1,20 @@
 package io.pgbaton.notifier.http;
 
 import io.pgbaton.contracts.json.JsonCodec;
-import io.pgbaton.contracts.text.PrintableText;
 import io.pgbaton.notifier.deliverylog.DeliveryLogReader;
 import io.pgbaton.notifier.deliverylog.LogUnavailable;
+import io.pgbaton.notifier.listing.ListAnswer;
+import io.pgbaton.notifier.listing.ListQuestion;
 import io.smallrye.common.annotation.Blocking;
-import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.UriInfo;
+import java.util.List;
 import java.util.Map;
 import javax.sql.DataSource;
 
@@ -19,7 +22,8 @@ import javax.sql.DataSource;
 @Path("/api/v1/deliveries")
 public class DeliveriesResource {
 
-    private static final int MOST = 1000;
+    private static final int USUAL = 20;
+    private static final List<String> STATES = List.of("pending", "delivered", "dead", "withheld");
 
     private final DeliveryLogReader log;
 
@@ -30,17 +34,21 @@ public class DeliveriesResource {
     @GET
     @Blocking
     @Produces(MediaType.APPLICATION_JSON)
-    public Response deliveries(
-            @QueryParam("limit") @DefaultValue("20") String limit,
-            @QueryParam("event") @DefaultValue("") String event,
-            @QueryParam("cluster") @DefaultValue("") String cluster) {
-        if (!limit.matches("[1-9]\\d{0,3}") || Integer.parseInt(limit) > MOST) {
-            return error(Response.Status.BAD_REQUEST, "limit=" + limit + " is out of range: 1 to " + MOST);
+    public Response deliveries(@Context UriInfo asked, @Context HttpHeaders headers) {
+        String state = ListAnswer.parameter(asked, "state");
+        if (!state.isEmpty() && !STATES.contains(state)) {
+            return error(Response.Status.BAD_REQUEST, "state=" + state + " is none: " + String.join(", ", STATES));
         }
+        ListQuestion page;
         try {
-            DeliveryLogReader.Question question = new DeliveryLogReader.Question(
-                    Integer.parseInt(limit), PrintableText.of(event), PrintableText.of(cluster));
-            return Response.ok(JsonCodec.write(log.find(question))).build();
+            page = ListAnswer.question(asked, USUAL);
+        } catch (IllegalArgumentException e) {
+            return error(Response.Status.BAD_REQUEST, String.valueOf(e.getMessage()));
+        }
+        DeliveryLogReader.Filter filter = new DeliveryLogReader.Filter(
+                ListAnswer.parameter(asked, "event"), ListAnswer.parameter(asked, "cluster"), state, ListAnswer.parameter(asked, "target"));
+        try {
+            return ListAnswer.of(log.find(filter, page), asked, headers);
         } catch (LogUnavailable e) {
             return error(
                     Response.Status.SERVICE_UNAVAILABLE,

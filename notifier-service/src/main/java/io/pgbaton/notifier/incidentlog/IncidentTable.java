@@ -5,6 +5,8 @@ import io.pgbaton.notifier.delivery.Target;
 import io.pgbaton.notifier.deliverylog.Database;
 import io.pgbaton.notifier.deliverylog.LogUnavailable;
 import io.pgbaton.notifier.incident.Incident;
+import io.pgbaton.notifier.listing.ListPage;
+import io.pgbaton.notifier.listing.ListQuestion;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.time.Duration;
@@ -72,16 +74,13 @@ public final class IncidentTable {
         });
     }
 
-    /// Those that are not over, the newest first, or with them those that are.
-    public List<Incident> list(boolean also, int most) throws LogUnavailable {
-        return database.inTransaction(connection -> {
-            try (PreparedStatement select = connection.prepareStatement(
-                    "SELECT * FROM notifier.incidents WHERE ? OR status <> 'resolved' ORDER BY since DESC LIMIT ?")) {
-                select.setBoolean(1, also);
-                select.setInt(2, most);
-                return IncidentRows.read(select);
-            }
-        });
+    /// Those that are not over, or `also` those that are; of one cluster, or of all when that is empty.
+    public ListPage<Incident> list(boolean also, String cluster, ListQuestion page) throws LogUnavailable {
+        // not by the offset: that moves with each event about one
+        String select = "SELECT *, 0::bigint AS place FROM notifier.incidents WHERE "
+                + (cluster.isEmpty() ? "? = ''" : "cluster = ?")
+                + (also ? "" : " AND status <> 'resolved'");
+        return database.inTransaction(connection -> page.find(connection, select, List.of(cluster), IncidentRows::read));
     }
 
     public Optional<Incident> find(String id) throws LogUnavailable {

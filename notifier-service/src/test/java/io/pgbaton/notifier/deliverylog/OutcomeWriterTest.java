@@ -13,6 +13,7 @@ import io.pgbaton.notifier.delivery.Progress;
 import io.pgbaton.notifier.delivery.QueuedDelivery;
 import io.pgbaton.notifier.delivery.Target;
 import io.pgbaton.notifier.incident.EventPosition;
+import io.pgbaton.notifier.listing.ListQuestion;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -80,11 +81,11 @@ class OutcomeWriterTest {
                         + " WHERE cluster = 'behind' AND state = 'delivered'"))
                 .isEqualTo("20deliveredHTTP 204");
         DeliveryLogReader reader = new DeliveryLogReader(source);
-        assertThat(reader.find(new DeliveryLogReader.Question(100, "", "behind")))
+        assertThat(reader.find(new DeliveryLogReader.Filter("", "behind", "", ""), ListQuestion.of("100", "", "")).rows())
                 .hasSize(4 * MOST);
-        assertThat(reader.find(new DeliveryLogReader.Question(3, "failover_promote", "behind")))
+        assertThat(reader.find(new DeliveryLogReader.Filter("failover_promote", "behind", "", ""), ListQuestion.of("3", "", "")).rows())
                 .hasSize(3);
-        assertThat(reader.find(new DeliveryLogReader.Question(100, "", "nobodys")))
+        assertThat(reader.find(new DeliveryLogReader.Filter("", "nobodys", "", ""), ListQuestion.of("100", "", "")).rows())
                 .isEmpty();
         write(writer, 20, 21);
         writer.stop();

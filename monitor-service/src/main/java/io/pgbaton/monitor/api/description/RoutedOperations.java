@@ -20,9 +20,9 @@ final class RoutedOperations {
             POST   /api/v1/clusters/{cluster}/requests        askFor              Failover  Ask for a switchover, a pause, …; with dryRun only whether it could be
             GET    /api/v1/requests/{id}                      getRequest          Failover  How far a request has come
             GET    /api/v1/ownership                          getOwnership        Failover  Which instance decides for which clusters
-            GET    /api/v1/deliveries?limit&event&cluster     listDeliveries      Notifier  Who was told what, newest first
+            GET    /api/v1/deliveries?limit&before&since&event&cluster&state&target listDeliveries Notifier Who was told what, newest first
             POST   /api/v1/deliveries/replay                  replayDeliveries    Notifier  Tell it again
-            GET    /api/v1/incidents?all                      listIncidents       Notifier  What is wrong in the fleet, and who takes it on
+            GET    /api/v1/incidents?limit&before&since&cluster&all listIncidents Notifier What is wrong in the fleet, and who takes it on
             POST   /api/v1/incidents/{id}/acknowledge         acknowledgeIncident Notifier  Take an incident on: {"by":"…"}
             POST   /api/v1/incidents/{id}/resolve             resolveIncident     Notifier  Declare over what no event will end: {"by":"…"}
             GET    /api/v1/silences                           listSilences        Notifier  Times in which people are not told of something
