@@ -191,11 +191,13 @@ class NotifierServiceTest {
         String id = json("/api/v1/incidents").at("/0/id").asText();
         String resolve = "/api/v1/incidents/" + id + "/resolve";
 
-        assertThat(ask("POST", resolve, "{\"by\":\"alice\"}", "", "").statusCode()).isEqualTo(200);
+        assertThat(ask("POST", resolve, "{\"by\":\"alice\"}", "", "").statusCode())
+                .isEqualTo(200);
 
         await().atMost(PATIENCE).until(() -> !get("/api/v1/incidents").body().contains(id));
         assertThat(get("/api/v1/incidents?all=true").body()).contains("says that this is over: so it is");
-        assertThat(ask("POST", resolve, "{\"by\":\"alice\"}", "", "").statusCode()).isEqualTo(409);
+        assertThat(ask("POST", resolve, "{\"by\":\"alice\"}", "", "").statusCode())
+                .isEqualTo(409);
     }
 
     /// The ids of all pages, by their links.
@@ -204,7 +206,9 @@ class NotifierServiceTest {
         Optional<String> next = Optional.of(first);
         while (next.isPresent() && ids.size() < 100) {
             HttpResponse<String> page = get(next.get());
-            JsonCodec.mapper().readTree(page.body()).forEach(row -> ids.add(row.path("id").asText()));
+            JsonCodec.mapper()
+                    .readTree(page.body())
+                    .forEach(row -> ids.add(row.path("id").asText()));
             next = page.headers().firstValue("Link").map(link -> link.substring(1, link.indexOf('>')));
         }
         return ids;
@@ -227,7 +231,8 @@ class NotifierServiceTest {
             assertThat(get(list + "&before=nowhere").statusCode()).isEqualTo(400);
             String tag = get(list).headers().firstValue("ETag").orElseThrow();
             assertThat(ask("GET", list, "", "If-None-Match", tag).statusCode()).isEqualTo(304);
-            assertThat(ask("GET", list + "&limit=2", "", "If-None-Match", tag).statusCode()).isEqualTo(200);
+            assertThat(ask("GET", list + "&limit=2", "", "If-None-Match", tag).statusCode())
+                    .isEqualTo(200);
         }
         assertThat(all(deliveries + "&state=dead")).isEmpty();
         assertThat(all("/api/v1/deliveries?target=nobody")).isEmpty();

@@ -39,7 +39,10 @@ public final class NotifyLogCommand implements Verb {
     @Option(names = "--event", paramLabel = "NAME|ID", description = "messages about events of this kind, or this one")
     private String event = "";
 
-    @Option(names = "--state", paramLabel = "STATE", description = "those that are pending, delivered, dead or withheld")
+    @Option(
+            names = "--state",
+            paramLabel = "STATE",
+            description = "those that are pending, delivered, dead or withheld")
     private String state = "";
 
     @Option(names = "--target", paramLabel = "TARGET", description = "those to this receiver")
@@ -64,9 +67,12 @@ public final class NotifyLogCommand implements Verb {
     @Override
     public ExitCode call() {
         LogFilter filter = new LogFilter(
-                event, session.namedCluster(), state, target, Optional.ofNullable(since).map(NotifyReplayCommand::from));
-        PartialList<LoggedMessage> log =
-                session.notifier().log(NumberRange.within("--limit", limit, 1, MOST), filter);
+                event,
+                session.namedCluster(),
+                state,
+                target,
+                Optional.ofNullable(since).map(NotifyReplayCommand::from));
+        PartialList<LoggedMessage> log = session.notifier().log(NumberRange.within("--limit", limit, 1, MOST), filter);
         log.odd().forEach(odd -> session.progress("a message of " + odd.line()));
         if (json) {
             session.screen().out().println(JsonText.of(log.all()));

@@ -68,8 +68,9 @@ record SharedSilence(String id, boolean isOver, Silence silence, String madeFrom
         return silence.id().startsWith(PREFIX);
     }
 
-    /// Whether it can cover an alert of ours, all of which have `labels` besides their own. Any other label may be one
-    /// of a cluster: that is taken to be meant when it names our alerts, and not for all that others have silenced.
+    /// Whether it can cover an alert of ours, all of which have `labels` besides their own. Any other label may be
+    /// one of a cluster: that is taken to be meant when it names our alerts, and not for all that others have
+    /// silenced.
     boolean concerns(Map<String, String> labels) {
         List<LabelMatcher> matchers = silence.scope().labels();
         boolean namesOurs = matchers.stream()

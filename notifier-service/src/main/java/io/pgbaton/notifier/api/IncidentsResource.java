@@ -73,7 +73,9 @@ public class IncidentsResource {
 
     @GET
     public Response list(
-            @QueryParam("all") @DefaultValue("false") boolean all, @Context UriInfo asked, @Context HttpHeaders headers) {
+            @QueryParam("all") @DefaultValue("false") boolean all,
+            @Context UriInfo asked,
+            @Context HttpHeaders headers) {
         ListQuestion page;
         try {
             page = ListAnswer.question(asked, ListQuestion.MOST);
@@ -83,7 +85,8 @@ public class IncidentsResource {
         String cluster = ListAnswer.parameter(asked, "cluster");
         return Answers.of(
                 service,
-                operations -> ListAnswer.of(operations.incidents().list(all, cluster, page).map(Listed::of), asked, headers));
+                operations -> ListAnswer.of(
+                        operations.incidents().list(all, cluster, page).map(Listed::of), asked, headers));
     }
 
     @POST

@@ -27,8 +27,8 @@ public final class DeliveryLogReader {
         this.database = new Database(source);
     }
 
-    /// Which deliveries are asked for: of the event with this id or of this kind, about this cluster, in this state, to
-    /// this target (`kind:name`, or the name). What is empty does not matter.
+    /// Which deliveries are asked for: of the event with this id or of this kind, about this cluster, in this
+    /// state, to this target (`kind:name`, or the name). What is empty does not matter.
     public record Filter(String event, String cluster, String state, String target) {}
 
     public ListPage<LoggedDelivery> find(Filter filter, ListQuestion page) throws LogUnavailable {
@@ -41,7 +41,8 @@ public final class DeliveryLogReader {
             }
         };
         // by the events, which are fewer and have the indexes
-        narrow.accept("event_id IN (SELECT ?::text UNION ALL SELECT id FROM notifier.events WHERE kind = ?)", filter.event());
+        narrow.accept(
+                "event_id IN (SELECT ?::text UNION ALL SELECT id FROM notifier.events WHERE kind = ?)", filter.event());
         narrow.accept("event_id IN (SELECT id FROM notifier.events WHERE event ->> 'cluster' = ?)", filter.cluster());
         narrow.accept("state = ?", filter.state());
         narrow.accept("? IN (target_kind || ':' || target, target)", filter.target());

@@ -46,7 +46,10 @@ public class DeliveriesResource {
             return error(Response.Status.BAD_REQUEST, String.valueOf(e.getMessage()));
         }
         DeliveryLogReader.Filter filter = new DeliveryLogReader.Filter(
-                ListAnswer.parameter(asked, "event"), ListAnswer.parameter(asked, "cluster"), state, ListAnswer.parameter(asked, "target"));
+                ListAnswer.parameter(asked, "event"),
+                ListAnswer.parameter(asked, "cluster"),
+                state,
+                ListAnswer.parameter(asked, "target"));
         try {
             return ListAnswer.of(log.find(filter, page), asked, headers);
         } catch (LogUnavailable e) {

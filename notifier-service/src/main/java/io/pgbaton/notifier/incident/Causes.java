@@ -46,7 +46,8 @@ public final class Causes {
     }
 
     private static boolean beganTogether(Incident cause, Incident effect) {
-        Duration apart = Duration.between(cause.course().since(), effect.course().since());
+        Duration apart =
+                Duration.between(cause.course().since(), effect.course().since());
         return apart.abs().compareTo(TOGETHER) <= 0;
     }
 

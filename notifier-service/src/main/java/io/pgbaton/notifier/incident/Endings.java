@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/// The incidents that an event ends besides the one that it is about. There may be several, and a message is about one:
-/// so each is declared over by an event of its own, which is on no bus and the same each time.
+/// The incidents that an event ends besides the one that it is about. There may be several, and a message is about
+/// one: so each is declared over by an event of its own, which is on no bus and the same each time.
 public final class Endings {
 
     private static final Set<EventKind> LEAVES = Set.of(EventKind.STANDBY_UNREGISTER, EventKind.WITNESS_UNREGISTER);
@@ -31,7 +31,8 @@ public final class Endings {
         return known.stream()
                 .filter(incident -> incident.key().cluster().equals(event.cluster()))
                 // the monitor ends its findings itself
-                .filter(incident -> leaves ? !incident.is(IncidentKind.FINDING) : incident.is(IncidentKind.STANDBY_DETACHED))
+                .filter(incident ->
+                        leaves ? !incident.is(IncidentKind.FINDING) : incident.is(IncidentKind.STANDBY_DETACHED))
                 .filter(incident -> incident.node().equals(node) && isEnded(incident, event, position))
                 .sorted(Comparator.comparing(Incident::id))
                 .map(incident -> Notice.of(incident.event(

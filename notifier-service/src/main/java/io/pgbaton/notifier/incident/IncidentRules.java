@@ -49,7 +49,8 @@ public record IncidentRules(Duration grace, Duration settle) {
     private Step begin(Notice notice, @Nullable Incident known, EventPosition position, Instant now) {
         if (known == null || (known.isOver() && isSettled(known, now))) {
             String id = StableId.of("inc_", notice.key().text(), notice.event().id());
-            Incident.Course course = new Incident.Course(now, null, 1, Outset.of(notice.event(), notice.labels()), position);
+            Incident.Course course =
+                    new Incident.Course(now, null, 1, Outset.of(notice.event(), notice.labels()), position);
             return step(
                     notice, Turn.OPENS, new Incident(id, notice.key(), Incident.Status.OPEN, course, notice.event()));
         }

@@ -10,7 +10,12 @@ import org.jspecify.annotations.Nullable;
 
 /// An event and what it means for the incident it is about. `incident` is that one's id; empty when it is about
 /// none, or when nobody knows what was open. `outset` is null until somebody has looked what that began as.
-public record Notice(ClusterEvent event, Turn turn, IncidentKey key, String incident, @Nullable Outset outset) {
+public record Notice(
+        ClusterEvent event,
+        Turn turn,
+        IncidentKey key,
+        String incident,
+        @Nullable Outset outset) {
 
     public Notice(ClusterEvent event, Turn turn, IncidentKey key, String incident) {
         this(event, turn, key, incident, null);

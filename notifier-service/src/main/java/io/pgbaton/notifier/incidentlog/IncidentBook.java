@@ -149,15 +149,18 @@ public final class IncidentBook {
         }
     }
 
-    /// A finding may be all that somebody hears of a matter, since it is worse or since he asked for findings only: so
-    /// nothing explains it but what he was told of.
+    /// A finding may be all that somebody hears of a matter, since it is worse or since he asked for findings only:
+    /// so nothing explains it but what he was told of.
     private static Around around(String id, List<Incident> incidents, Set<String> heard) {
         Optional<Incident> meant =
                 incidents.stream().filter(incident -> incident.id().equals(id)).findFirst();
-        boolean found = meant.filter(incident -> incident.is(IncidentKind.FINDING)).isPresent();
+        boolean found =
+                meant.filter(incident -> incident.is(IncidentKind.FINDING)).isPresent();
         return new Around(
                 meant,
-                incidents.stream().filter(other -> !found || heard.contains(other.id())).toList(),
+                incidents.stream()
+                        .filter(other -> !found || heard.contains(other.id()))
+                        .toList(),
                 heard.contains(id));
     }
 

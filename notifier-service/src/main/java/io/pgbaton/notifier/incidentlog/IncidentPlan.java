@@ -23,7 +23,8 @@ public record IncidentPlan(IncidentBook incidents, SilenceBook silences, Inciden
 
     @Override
     public List<List<QueuedDelivery>> of(List<ReceivedRecord> records, Instant now) {
-        Iterator<IncidentBook.Meaning> meanings = incidents.read(records, routing.get().labels(), now).iterator();
+        Iterator<IncidentBook.Meaning> meanings =
+                incidents.read(records, routing.get().labels(), now).iterator();
         List<List<QueuedDelivery>> planned = new ArrayList<>();
         for (ReceivedRecord received : records) {
             received.event().ifPresent(event -> silences.read(event, now));

@@ -45,7 +45,9 @@ final class IncidentRows {
         row.setString(
                 12, new String(JsonCodec.write(incident.latest()), StandardCharsets.UTF_8).replace("\\u0000", ""));
         row.setString(13, course.outset().severity().name());
-        row.setString(14, new String(JsonCodec.write(course.outset().labels()), StandardCharsets.UTF_8).replace("\\u0000", ""));
+        row.setString(
+                14,
+                new String(JsonCodec.write(course.outset().labels()), StandardCharsets.UTF_8).replace("\\u0000", ""));
     }
 
     static List<Incident> read(PreparedStatement select) throws SQLException {
@@ -83,7 +85,8 @@ final class IncidentRows {
             JsonCodec.mapper()
                     .readTree(row.getString("labels"))
                     .properties()
-                    .forEach(label -> labels.put(label.getKey(), label.getValue().asText()));
+                    .forEach(
+                            label -> labels.put(label.getKey(), label.getValue().asText()));
         } catch (JsonProcessingException e) {
             throw new SQLException("jsonb is JSON", e);
         }

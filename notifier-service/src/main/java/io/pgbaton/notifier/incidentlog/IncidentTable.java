@@ -80,7 +80,8 @@ public final class IncidentTable {
         String select = "SELECT *, 0::bigint AS place FROM notifier.incidents WHERE "
                 + (cluster.isEmpty() ? "? = ''" : "cluster = ?")
                 + (also ? "" : " AND status <> 'resolved'");
-        return database.inTransaction(connection -> page.find(connection, select, List.of(cluster), IncidentRows::read));
+        return database.inTransaction(
+                connection -> page.find(connection, select, List.of(cluster), IncidentRows::read));
     }
 
     public Optional<Incident> find(String id) throws LogUnavailable {
@@ -152,7 +153,8 @@ public final class IncidentTable {
                 select.setString(2, subscription);
                 try (ResultSet row = select.executeQuery()) {
                     return row.next()
-                            ? Optional.of(Optional.ofNullable(IncidentRows.time(row, "told")).orElse(Instant.MAX))
+                            ? Optional.of(Optional.ofNullable(IncidentRows.time(row, "told"))
+                                    .orElse(Instant.MAX))
                             : Optional.empty();
                 }
             }

@@ -25,7 +25,8 @@ public final class ListAnswer {
 
     /// Empty when it is not given.
     public static String parameter(UriInfo asked, String name) {
-        return PrintableText.of(Objects.requireNonNullElse(asked.getQueryParameters().getFirst(name), ""));
+        return PrintableText.of(
+                Objects.requireNonNullElse(asked.getQueryParameters().getFirst(name), ""));
     }
 
     /// Which page is asked for, of `usual` rows unless it says how many. Throws as [ListQuestion#of] does.

@@ -85,7 +85,9 @@ public record ListQuestion(int limit, ListCursor before, Instant since) {
             }
             reader.read(row).ifPresent(rows::add);
             last = new ListCursor(
-                    row.getObject("since", OffsetDateTime.class).toInstant(), row.getLong("place"), row.getString("id"));
+                    row.getObject("since", OffsetDateTime.class).toInstant(),
+                    row.getLong("place"),
+                    row.getString("id"));
         }
         return new ListPage<>(rows, Optional.empty());
     }

@@ -110,8 +110,9 @@ public final class PageDesk implements Courier {
         Instant now = clock.instant();
         // a reminder may have made it fire, and an end of what does not fire wakes nobody
         boolean reminded = delivery.target().isReminded() && delivery.notice().turn() == Turn.RESOLVES;
-        IncidentFacts.Hearing hearing =
-                around.heard() || reminded ? IncidentFacts.Hearing.HEARD : routing.get().missed(delivery);
+        IncidentFacts.Hearing hearing = around.heard() || reminded
+                ? IncidentFacts.Hearing.HEARD
+                : routing.get().missed(delivery);
         IncidentFacts situation = new IncidentFacts(around.incident(), around.others(), hearing, silences.inForce());
         if (isLine(delivery)) {
             return new Judgement(situation, now).ofLine(delivery.notice());

@@ -59,7 +59,8 @@ public final class Reminders {
         return incidents.open(target, MOST).stream()
                 .flatMap(around -> around
                         .incident()
-                        .filter(incident -> around.heard() || Causes.of(incident, around.others(), now).isEmpty())
+                        .filter(incident -> around.heard()
+                                || Causes.of(incident, around.others(), now).isEmpty())
                         .stream())
                 .map(Reminders::notice)
                 .filter(notice -> silences.inForce().stream().noneMatch(silence -> silence.covers(notice, now)))
@@ -67,7 +68,12 @@ public final class Reminders {
     }
 
     private static Notice notice(Incident incident) {
-        return new Notice(incident.latest(), Turn.UPDATES, incident.key(), incident.id(), incident.course().outset());
+        return new Notice(
+                incident.latest(),
+                Turn.UPDATES,
+                incident.key(),
+                incident.id(),
+                incident.course().outset());
     }
 
     private static List<Notice> concerning(Target target, List<Notice> open, Subscriptions subscriptions) {

@@ -48,11 +48,16 @@ public record Judgement(IncidentFacts situation, Instant now) {
     }
 
     private boolean beganBefore(Silence silence) {
-        return situation.incident().filter(incident -> incident.course().since().isBefore(silence.from())).isPresent();
+        return situation
+                .incident()
+                .filter(incident -> incident.course().since().isBefore(silence.from()))
+                .isPresent();
     }
 
     private Optional<Silence> silence(Notice notice) {
-        return situation.silences().stream().filter(each -> each.covers(notice, now)).findFirst();
+        return situation.silences().stream()
+                .filter(each -> each.covers(notice, now))
+                .findFirst();
     }
 
     private Verdict silenced(Notice notice, Silence silence) {

@@ -38,7 +38,8 @@ public record Match(List<Glob> events, List<Glob> clusters, Severity minimum, La
         return isAbout(notice.event())
                 && IncidentKind.named(notice.key().what()).stream()
                         .flatMap(kind -> kind.begins().stream())
-                        .anyMatch(begin -> wants(begin.wireName(), notice.isFinding() ? found(notice) : begin.severity()));
+                        .anyMatch(begin ->
+                                wants(begin.wireName(), notice.isFinding() ? found(notice) : begin.severity()));
     }
 
     /// While nobody knows how bad a finding was, all who may have heard of it hear that it is over.

@@ -100,12 +100,19 @@ class SilenceExchangeTest {
         Notice first = Notice.of(Events.failover("orders").labelled(Map.of("tier", "1")));
         Notice other = Notice.of(Events.failover("billing"));
         SharedSilence its = theirs(
-                "active", LATER, LabelMatcher.equal("alertname", "PgbatonPrimaryLost"), LabelMatcher.equal("tier", "1"));
+                "active",
+                LATER,
+                LabelMatcher.equal("alertname", "PgbatonPrimaryLost"),
+                LabelMatcher.equal("tier", "1"));
         SharedSilence rest = theirs("active", LATER, new LabelMatcher("tier", "1", false, false));
 
         assertThat(changes(List.of(), its)).containsExactly(new SilenceExchange.Adopt(its.counting(OWN)));
-        assertThat(List.of(first, other)).filteredOn(each -> its.counting(OWN).covers(each, NOW)).containsExactly(first);
-        assertThat(List.of(first, other)).filteredOn(each -> rest.counting(OWN).covers(each, NOW)).containsExactly(other);
+        assertThat(List.of(first, other))
+                .filteredOn(each -> its.counting(OWN).covers(each, NOW))
+                .containsExactly(first);
+        assertThat(List.of(first, other))
+                .filteredOn(each -> rest.counting(OWN).covers(each, NOW))
+                .containsExactly(other);
     }
 
     @Test

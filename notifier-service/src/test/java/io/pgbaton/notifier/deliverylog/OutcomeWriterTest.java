@@ -81,11 +81,16 @@ class OutcomeWriterTest {
                         + " WHERE cluster = 'behind' AND state = 'delivered'"))
                 .isEqualTo("20deliveredHTTP 204");
         DeliveryLogReader reader = new DeliveryLogReader(source);
-        assertThat(reader.find(new DeliveryLogReader.Filter("", "behind", "", ""), ListQuestion.of("100", "", "")).rows())
+        assertThat(reader.find(new DeliveryLogReader.Filter("", "behind", "", ""), ListQuestion.of("100", "", ""))
+                        .rows())
                 .hasSize(4 * MOST);
-        assertThat(reader.find(new DeliveryLogReader.Filter("failover_promote", "behind", "", ""), ListQuestion.of("3", "", "")).rows())
+        assertThat(reader.find(
+                                new DeliveryLogReader.Filter("failover_promote", "behind", "", ""),
+                                ListQuestion.of("3", "", ""))
+                        .rows())
                 .hasSize(3);
-        assertThat(reader.find(new DeliveryLogReader.Filter("", "nobodys", "", ""), ListQuestion.of("100", "", "")).rows())
+        assertThat(reader.find(new DeliveryLogReader.Filter("", "nobodys", "", ""), ListQuestion.of("100", "", ""))
+                        .rows())
                 .isEmpty();
         write(writer, 20, 21);
         writer.stop();

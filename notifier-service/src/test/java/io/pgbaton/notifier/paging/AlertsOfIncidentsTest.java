@@ -54,10 +54,12 @@ class AlertsOfIncidentsTest {
         cluster.routing = new Routing(
                 List.of(), new ClusterLabels(List.of(new ClusterLabels.Labelled(Glob.ANY, Map.of("tier", "1")))));
         cluster.subscribed("alertmanager", Severity.WARNING);
-        cluster.happens(cluster.event(EventKind.SERVER_DOWN, 2, "so it is", Map.of()).labelled(Map.of("team", "payments")));
+        cluster.happens(
+                cluster.event(EventKind.SERVER_DOWN, 2, "so it is", Map.of()).labelled(Map.of("team", "payments")));
 
         cluster.routing = new Routing(cluster.routing.subscriptions());
-        cluster.happens(cluster.event(EventKind.SERVER_UP, 2, "so it is", Map.of()).labelled(Map.of("team", "shop", "new", "1")));
+        cluster.happens(cluster.event(EventKind.SERVER_UP, 2, "so it is", Map.of())
+                .labelled(Map.of("team", "shop", "new", "1")));
 
         assertThat(cluster.heard()).containsExactly("opens node_down/2", "resolves node_down/2");
         assertThat(AlertLabels.of(cluster.told.getLast().notice()))

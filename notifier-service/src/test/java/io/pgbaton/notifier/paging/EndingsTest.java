@@ -57,7 +57,8 @@ class EndingsTest {
         assertThat(cluster.readAgain())
                 .as("read again")
                 .extracting(QueuedDelivery::id)
-                .containsExactlyInAnyOrderElementsOf(cluster.told.stream().map(Delivery::id).toList());
+                .containsExactlyInAnyOrderElementsOf(
+                        cluster.told.stream().map(Delivery::id).toList());
     }
 
     @ParameterizedTest

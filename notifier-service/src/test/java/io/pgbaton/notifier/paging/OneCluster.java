@@ -48,8 +48,8 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/// A cluster whose events are planned, written down and told as the notifier does it, by a clock that the test moves.
-/// What is due comes from the log, which knows no more of a delivery than its row.
+/// A cluster whose events are planned, written down and told as the notifier does it, by a clock that the test
+/// moves. What is due comes from the log, which knows no more of a delivery than its row.
 final class OneCluster {
 
     final String name = "c" + UUID.randomUUID().toString().substring(0, 8);
@@ -177,7 +177,8 @@ final class OneCluster {
     List<String> heard() {
         return told.stream()
                 .map(Delivery::notice)
-                .map(notice -> notice.turn().wireName() + " " + notice.key().text().substring(name.length() + 1))
+                .map(notice ->
+                        notice.turn().wireName() + " " + notice.key().text().substring(name.length() + 1))
                 .toList();
     }
 }
