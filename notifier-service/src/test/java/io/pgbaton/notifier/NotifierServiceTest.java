@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.pgbaton.contracts.ClusterEvent;
+import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.Topic;
 import io.pgbaton.contracts.json.JsonCodec;
 import io.pgbaton.fleet.ask.MetricsText;
@@ -18,17 +19,25 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 
 /// The service as Quarkus runs it: its configuration, its HTTP interface, its health and its metrics.
 @QuarkusTest
 @QuarkusTestResource(value = ServiceTestResources.class, restrictToAnnotatedClass = true)
+// who counts deliveries comes before others make any
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class NotifierServiceTest {
 
     private static final Duration PATIENCE = Duration.ofSeconds(60);
@@ -56,14 +65,18 @@ class NotifierServiceTest {
     }
 
     private HttpResponse<String> change(String method, String path, String body, String edition) {
+        return ask(method, "/api/v1/subscriptions" + path, body, "If-Match", edition);
+    }
+
+    private HttpResponse<String> ask(String method, String path, String body, String header, String edition) {
         try {
             HttpRequest.Builder request = HttpRequest.newBuilder(
-                            Objects.requireNonNull(service).resolve("/api/v1/subscriptions" + path))
+                            Objects.requireNonNull(service).resolve(path))
                     .timeout(Duration.ofSeconds(30))
                     .header("Content-Type", "application/json")
                     .method(method, HttpRequest.BodyPublishers.ofString(body));
             if (!edition.isEmpty()) {
-                request.header("If-Match", edition);
+                request.header(header, edition);
             }
             return http.send(request.build(), HttpResponse.BodyHandlers.ofString());
         } catch (IOException | InterruptedException e) {
@@ -120,6 +133,7 @@ class NotifierServiceTest {
     }
 
     @Test
+    @Order(1)
     void anEventIsDeliveredLoggedAndCounted() throws IOException {
         await().atMost(PATIENCE).until(() -> get("/q/health/ready").statusCode() == 200);
         ClusterEvent event = Events.failover("service-test");
@@ -163,5 +177,64 @@ class NotifierServiceTest {
         await().atMost(PATIENCE)
                 .untilAsserted(() ->
                         assertThat(get("/api/v1/deliveries?event=%00").body()).isEqualTo("[]"));
+    }
+
+    private JsonNode json(String path) throws IOException {
+        return JsonCodec.mapper().readTree(get(path).body());
+    }
+
+    @Test
+    void anIncidentIsDeclaredOverOnce() throws IOException {
+        await().atMost(PATIENCE).until(() -> get("/q/health/ready").statusCode() == 200);
+        publish(Events.of(EventKind.SERVER_DOWN, "declared-over", "so it is"));
+        await().atMost(PATIENCE).until(() -> get("/api/v1/incidents").body().contains("declared-over"));
+        String id = json("/api/v1/incidents").at("/0/id").asText();
+        String resolve = "/api/v1/incidents/" + id + "/resolve";
+
+        assertThat(ask("POST", resolve, "{\"by\":\"alice\"}", "", "").statusCode())
+                .isEqualTo(200);
+
+        await().atMost(PATIENCE).until(() -> !get("/api/v1/incidents").body().contains(id));
+        assertThat(get("/api/v1/incidents?all=true").body()).contains("says that this is over: so it is");
+        assertThat(ask("POST", resolve, "{\"by\":\"alice\"}", "", "").statusCode())
+                .isEqualTo(409);
+    }
+
+    /// The ids of all pages, by their links.
+    private List<String> all(String first) throws IOException {
+        List<String> ids = new ArrayList<>();
+        Optional<String> next = Optional.of(first);
+        while (next.isPresent() && ids.size() < 100) {
+            HttpResponse<String> page = get(next.get());
+            JsonCodec.mapper()
+                    .readTree(page.body())
+                    .forEach(row -> ids.add(row.path("id").asText()));
+            next = page.headers().firstValue("Link").map(link -> link.substring(1, link.indexOf('>')));
+        }
+        return ids;
+    }
+
+    @Test
+    void listsGoOnPageByPageAndAreNotSentTwice() throws IOException {
+        await().atMost(PATIENCE).until(() -> get("/q/health/ready").statusCode() == 200);
+        for (String standby : List.of("a", "b", "c", "d", "e")) {
+            publish(Events.of(EventKind.CHILD_NODE_DISCONNECT, "service-test", "standby " + standby + " detached"));
+        }
+        String deliveries = "/api/v1/deliveries?cluster=service-test&event=child_node_disconnect&target=webhook:sink";
+        await().atMost(PATIENCE)
+                .until(() -> all(deliveries + "&state=delivered").size() == 5);
+
+        for (String list : List.of(deliveries, "/api/v1/incidents?cluster=service-test")) {
+            assertThat(json(list + "&limit=2")).hasSize(2);
+            assertThat(all(list + "&limit=2")).hasSize(5).isEqualTo(all(list));
+            assertThat(all(list + "&since=2999-01-01T00:00:00Z")).isEmpty();
+            assertThat(get(list + "&before=nowhere").statusCode()).isEqualTo(400);
+            String tag = get(list).headers().firstValue("ETag").orElseThrow();
+            assertThat(ask("GET", list, "", "If-None-Match", tag).statusCode()).isEqualTo(304);
+            assertThat(ask("GET", list + "&limit=2", "", "If-None-Match", tag).statusCode())
+                    .isEqualTo(200);
+        }
+        assertThat(all(deliveries + "&state=dead")).isEmpty();
+        assertThat(all("/api/v1/deliveries?target=nobody")).isEmpty();
     }
 }

@@ -12,6 +12,9 @@ public record Target(String kind, String name) {
     /// These keep an alert until it is resolved; telling them that it is over wakes nobody.
     private static final Set<String> KEEPING_ALERTS = Set.of("pagerduty", "opsgenie");
 
+    /// The kinds that may show something as wrong until they are told that it is over.
+    public static final Set<String> SHOWING_STATE = Set.of("pagerduty", "opsgenie", "alertmanager", "post");
+
     private static final Set<String> READ_BY_PEOPLE = Set.of("mail", "slack", "teams", "post");
 
     public static Target mail(String address) {
@@ -42,7 +45,12 @@ public record Target(String kind, String name) {
 
     /// Whoever was told that something is wrong also hears when it is over, whatever kinds of events he asked for.
     public boolean followsIncidents() {
-        return isForPeople() || kind.equals("alertmanager");
+        return isForPeople() || isReminded();
+    }
+
+    /// It is told again and again of what is open, and of that the log knows nothing.
+    public boolean isReminded() {
+        return kind.equals("alertmanager");
     }
 
     @Override

@@ -33,6 +33,9 @@ public record IncidentKey(ClusterId cluster, String what, String about) {
             case SERVER_DEGRADED ->
                 String.join("/", node(event), fact(event, "reason"), fact(event, "slot"))
                         .replaceFirst("/+$", "");
+            case FINDING ->
+                String.join("/", fact(event, "finding"), node(event), fact(event, "thing"))
+                        .replaceFirst("/+$", "");
         };
         return new IncidentKey(event.cluster(), kind.wireName(), about);
     }
@@ -41,9 +44,15 @@ public record IncidentKey(ClusterId cluster, String what, String about) {
         return new IncidentKey(event.cluster(), event.subject().kind(), node(event));
     }
 
-    /// The one that an event names, since a person did.
+    /// The one that an event names.
     static IncidentKey named(ClusterEvent event) {
         return new IncidentKey(event.cluster(), fact(event, WHAT), fact(event, ABOUT));
+    }
+
+    /// Of `about`, between its slashes.
+    String part(int index) {
+        String[] parts = about.split("/", -1);
+        return index < parts.length ? parts[index] : "";
     }
 
     /// How an event names it.
@@ -51,16 +60,16 @@ public record IncidentKey(ClusterId cluster, String what, String about) {
         return Map.of(WHAT, what, ABOUT, about);
     }
 
-    private static String node(ClusterEvent event) {
+    static String node(ClusterEvent event) {
         NodeId node = event.subject().node();
         return node == null ? "" : node.toString();
     }
 
-    private static String fact(ClusterEvent event, String name) {
+    static String fact(ClusterEvent event, String name) {
         return event.outcome().data().getOrDefault(name, "");
     }
 
-    /// The event is the upstream's; which standby it means stands in its sentence only.
+    /// The event is the upstream's; the standby's name stands in its sentence only.
     private static String standby(ClusterEvent event) {
         Matcher named = STANDBY.matcher(event.outcome().details());
         return named.matches() ? named.group(1) : "";

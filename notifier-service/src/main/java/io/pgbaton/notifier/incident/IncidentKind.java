@@ -49,7 +49,12 @@ public enum IncidentKind {
     NO_SYNCHRONOUS_STANDBY(
             Severity.WARNING,
             "commits wait for no standby, or for ever",
-            new Signs(EnumSet.of(EventKind.SYNCHRONOUS_DEGRADED), EnumSet.of(EventKind.SYNCHRONOUS_CHANGED)));
+            new Signs(EnumSet.of(EventKind.SYNCHRONOUS_DEGRADED), EnumSet.of(EventKind.SYNCHRONOUS_CHANGED))),
+    /// Any of the monitor's. Each has the severity of the event that opened it.
+    FINDING(
+            Severity.WARNING,
+            "something is wrong, or will be, and has lasted",
+            new Signs(EnumSet.of(EventKind.FINDING_OPENED), EnumSet.of(EventKind.FINDING_RESOLVED)));
 
     private final String wireName = name().toLowerCase(Locale.ROOT);
     private final Severity severity;
@@ -74,15 +79,6 @@ public enum IncidentKind {
     /// Nothing is waited for before it is told: each event of it counts.
     public boolean isUrgent() {
         return this == PRIMARY_LOST;
-    }
-
-    /// Whether `other`, when it began about the same time in the same cluster, is a consequence and no news.
-    public boolean explains(IncidentKind other) {
-        return switch (this) {
-            case PRIMARY_LOST -> other != PRIMARY_LOST;
-            case NODE_DOWN -> other == STANDBY_DETACHED || other == NO_SYNCHRONOUS_STANDBY;
-            case STANDBY_DETACHED, SERVER_DEGRADED, NO_SYNCHRONOUS_STANDBY -> false;
-        };
     }
 
     public Severity severity() {

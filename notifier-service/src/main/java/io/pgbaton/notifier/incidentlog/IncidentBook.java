@@ -4,14 +4,19 @@ import io.pgbaton.contracts.ClusterEvent;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.notifier.delivery.Delivery;
 import io.pgbaton.notifier.delivery.ReceivedRecord;
+import io.pgbaton.notifier.delivery.Target;
 import io.pgbaton.notifier.deliverylog.BufferedDeliveryLog;
 import io.pgbaton.notifier.deliverylog.LogUnavailable;
+import io.pgbaton.notifier.incident.Endings;
 import io.pgbaton.notifier.incident.EventPosition;
 import io.pgbaton.notifier.incident.Incident;
 import io.pgbaton.notifier.incident.IncidentKey;
+import io.pgbaton.notifier.incident.IncidentKind;
 import io.pgbaton.notifier.incident.IncidentRules;
 import io.pgbaton.notifier.incident.Notice;
+import io.pgbaton.notifier.incident.Outset;
 import io.pgbaton.notifier.incident.Turn;
+import io.pgbaton.notifier.route.ClusterLabels;
 import io.pgbaton.notifier.route.Routing;
 import java.time.Duration;
 import java.time.Instant;
@@ -49,24 +54,41 @@ public final class IncidentBook {
     }
 
     /// What is known about an incident when a delivery is due.
-    public record Around(Optional<Incident> incident, List<Incident> open, boolean heard) {}
+    public record Around(Optional<Incident> incident, List<Incident> others, boolean heard) {}
+
+    /// What an event means for the incident that it is about, and the ends of others that come with it.
+    public record Meaning(Notice notice, List<Notice> endings) {}
 
     /// What each event turns out to mean, in their order; the same again when it is read again.
-    public synchronized List<Notice> read(List<ReceivedRecord> records, Instant now) {
+    public synchronized List<Meaning> read(List<ReceivedRecord> records, ClusterLabels labels, Instant now) {
         lookUp(records.stream()
                 .flatMap(received -> received.event().stream())
                 .map(ClusterEvent::cluster)
                 .collect(Collectors.toSet()));
-        List<Notice> notices = new ArrayList<>();
+        List<Meaning> meanings = new ArrayList<>();
         for (ReceivedRecord received : records) {
-            received.event().ifPresent(event -> notices.add(read(event, received.position(), now)));
+            received.event().ifPresent(event -> meanings.add(meaning(said(event, labels), received.position(), now)));
         }
         save();
-        return notices;
+        return meanings;
     }
 
-    private Notice read(ClusterEvent event, EventPosition position, Instant now) {
+    private Meaning meaning(Notice said, EventPosition position, Instant now) {
+        Notice notice = read(said, position, now);
+        List<Notice> endings = new ArrayList<>();
+        for (Notice ending : Endings.of(said.event(), position, remembered.values())) {
+            endings.add(read(ending, position, now));
+        }
+        return new Meaning(notice, endings);
+    }
+
+    /// What may open an incident brings the labels that it is to keep.
+    private static Notice said(ClusterEvent event, ClusterLabels labels) {
         Notice said = Notice.of(event);
+        return said.turn() == Turn.OPENS ? said.from(Outset.of(event, labels.of(event))) : said;
+    }
+
+    private Notice read(Notice said, EventPosition position, Instant now) {
         IncidentRules.Step step = rules.apply(said, Optional.ofNullable(remembered.get(said.key())), position, now);
         step.incident().ifPresent(incident -> {
             unsaved.put(incident.key(), incident);
@@ -123,15 +145,23 @@ public final class IncidentBook {
                     remembered.values().stream()
                             .filter(incident -> incident.key().cluster().equals(cluster))
                             .toList(),
-                    delivery.notice().turn().calms());
+                    delivery.notice().turn().calms() ? Set.of(id) : Set.of());
         }
     }
 
-    private static Around around(String id, List<Incident> incidents, boolean heard) {
+    /// A finding may be all that somebody hears of a matter, since it is worse or since he asked for findings only:
+    /// so nothing explains it but what he was told of.
+    private static Around around(String id, List<Incident> incidents, Set<String> heard) {
+        Optional<Incident> meant =
+                incidents.stream().filter(incident -> incident.id().equals(id)).findFirst();
+        boolean found =
+                meant.filter(incident -> incident.is(IncidentKind.FINDING)).isPresent();
         return new Around(
-                incidents.stream().filter(incident -> incident.id().equals(id)).findFirst(),
-                incidents.stream().filter(incident -> !incident.isOver()).toList(),
-                heard);
+                meant,
+                incidents.stream()
+                        .filter(other -> !found || heard.contains(other.id()))
+                        .toList(),
+                heard.contains(id));
     }
 
     /// When the first of those was told who are told before an escalation; `MAX`: none of them was yet. Empty
@@ -153,10 +183,21 @@ public final class IncidentBook {
         return known != null && known.id().equals(notice.incident()) && known.isOver();
     }
 
-    /// All that is open in the fleet; nothing while the table is away.
-    public List<Incident> open(int most) {
+    /// All that is open in the fleet, as it stands for a target; nothing while the table is away.
+    public List<Around> open(Target target, int most) {
+        if (!deliveryLog.isAvailable()) {
+            return List.of();
+        }
         try {
-            return deliveryLog.isAvailable() ? table.list(false, most) : List.of();
+            IncidentTable.Known known = table.all(target, most);
+            return known.incidents().stream()
+                    .collect(Collectors.groupingBy(incident -> incident.key().cluster()))
+                    .values()
+                    .stream()
+                    .flatMap(ofCluster -> ofCluster.stream()
+                            .filter(incident -> !incident.isOver())
+                            .map(incident -> around(incident.id(), ofCluster, known.heard())))
+                    .toList();
         } catch (LogUnavailable e) {
             deliveryLog.away(e);
             return List.of();

@@ -1,5 +1,6 @@
 package io.pgbaton.notifier.route;
 
+import io.pgbaton.notifier.incident.Causes;
 import io.pgbaton.notifier.incident.Incident;
 import io.pgbaton.notifier.incident.IncidentKind;
 import io.pgbaton.notifier.incident.Notice;
@@ -19,18 +20,12 @@ public record Judgement(IncidentFacts situation, Instant now) {
 
     public Verdict of(Notice notice) {
         Optional<Incident> incident = situation.incident();
-        Optional<Silence> silence = situation.silences().stream()
-                .filter(each -> each.covers(notice, now))
-                .findFirst();
+        Optional<Silence> silence = silence(notice);
         if (notice.turn().calms() && incident.isPresent()) {
             return calm(notice, incident.get(), silence);
         }
         if (silence.isPresent()) {
-            boolean over = notice.turn() == Turn.PASSES
-                    || incident.filter(Incident::isOver).isPresent();
-            return over
-                    ? new Verdict.Never(silence.get().inWords())
-                    : later(silence.get().until(), silence.get().inWords());
+            return silenced(notice, silence.get());
         }
         if (notice.turn() == Turn.ESCALATES
                 && !isUrgent(notice)
@@ -39,9 +34,36 @@ public record Judgement(IncidentFacts situation, Instant now) {
         }
         return noNews(notice)
                 .<Verdict>map(Verdict.Never::new)
-                .or(() -> incident.flatMap(this::cause)
+                .or(() -> incident.flatMap(one -> Causes.of(one, situation.others(), now))
                         .map(cause -> later(now.plus(AGAIN), "a consequence of " + cause.key())))
                 .orElse(new Verdict.Tell());
+    }
+
+    /// Whether it gets a line in a digest: all does that nobody silenced, and the end of what began before that.
+    public Verdict ofLine(Notice notice) {
+        return silence(notice)
+                .filter(silence -> !notice.turn().calms() || !beganBefore(silence))
+                .map(silence -> silenced(notice, silence))
+                .orElse(new Verdict.Tell());
+    }
+
+    private boolean beganBefore(Silence silence) {
+        return situation
+                .incident()
+                .filter(incident -> incident.course().since().isBefore(silence.from()))
+                .isPresent();
+    }
+
+    private Optional<Silence> silence(Notice notice) {
+        return situation.silences().stream()
+                .filter(each -> each.covers(notice, now))
+                .findFirst();
+    }
+
+    private Verdict silenced(Notice notice, Silence silence) {
+        boolean over = notice.turn() == Turn.PASSES
+                || situation.incident().filter(Incident::isOver).isPresent();
+        return over ? new Verdict.Never(silence.inWords()) : later(silence.until(), silence.inWords());
     }
 
     /// What comes back soon is the same incident, and has no other escalation.
@@ -97,23 +119,6 @@ public record Judgement(IncidentFacts situation, Instant now) {
 
     private static boolean isUrgent(Notice notice) {
         return notice.kind().filter(IncidentKind::isUrgent).isPresent();
-    }
-
-    /// What is open in the same cluster, began about the same time and explains it.
-    private Optional<Incident> cause(Incident incident) {
-        return situation.open().stream()
-                .filter(other -> !other.id().equals(incident.id()) && explains(other, incident))
-                .findFirst();
-    }
-
-    private static boolean explains(Incident cause, Incident effect) {
-        Duration apart = Duration.between(
-                        cause.course().since(), effect.course().since())
-                .abs();
-        return apart.compareTo(TOGETHER) <= 0
-                && IncidentKind.named(cause.key().what())
-                        .flatMap(one -> IncidentKind.named(effect.key().what()).map(one::explains))
-                        .orElse(false);
     }
 
     private Verdict later(Instant until, String why) {
