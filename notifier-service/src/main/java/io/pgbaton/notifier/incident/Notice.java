@@ -36,6 +36,10 @@ public record Notice(
         if (kind == EventKind.FAILOVER_ACKNOWLEDGED) {
             return new Notice(event, Turn.ACKNOWLEDGES, IncidentKey.of(IncidentKind.PRIMARY_LOST, event), "");
         }
+        if (kind == EventKind.NODE_REJOIN && !event.outcome().successful()) {
+            // the node is as down as it was
+            return passing(event);
+        }
         return IncidentKind.begunBy(kind)
                 .map(begun -> new Notice(event, Turn.OPENS, IncidentKey.of(begun, event), ""))
                 .or(() -> IncidentKind.endedBy(kind)

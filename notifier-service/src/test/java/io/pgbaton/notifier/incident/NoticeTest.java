@@ -5,7 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.pgbaton.contracts.ClusterEvent;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.Severity;
+import io.pgbaton.contracts.id.ClusterId;
+import io.pgbaton.contracts.id.NodeId;
+import io.pgbaton.contracts.id.Term;
 import io.pgbaton.notifier.Events;
+import java.time.Instant;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -58,5 +62,20 @@ class NoticeTest {
     void noEventHasAKeyThatIsTooLongForItsReceivers() {
         assertThat(Events.all())
                 .allSatisfy(event -> assertThat(Notice.of(event).key().text()).hasSizeLessThanOrEqualTo(250));
+    }
+
+    @Test
+    void aRejoinThatFailsEndsNothing() {
+        assertThat(Notice.of(rejoin(true)).turn()).isEqualTo(Turn.RESOLVES);
+        assertThat(Notice.of(rejoin(false)).turn()).isEqualTo(Turn.PASSES);
+    }
+
+    private static ClusterEvent rejoin(boolean successful) {
+        return new ClusterEvent(
+                "rejoin-1",
+                Instant.EPOCH,
+                new ClusterId("orders"),
+                new ClusterEvent.Subject(EventKind.NODE_REJOIN.wireName(), new NodeId(2), Term.NONE, null),
+                new ClusterEvent.Outcome(successful, Severity.NOTICE, "n2 was to rejoin", Map.of()));
     }
 }
