@@ -16,6 +16,7 @@ import static io.pgbaton.contracts.EventKind.FAILOVER_REFUSED;
 import static io.pgbaton.contracts.EventKind.FINDING_OPENED;
 import static io.pgbaton.contracts.EventKind.FINDING_RESOLVED;
 import static io.pgbaton.contracts.EventKind.INCIDENT_ACKNOWLEDGED;
+import static io.pgbaton.contracts.EventKind.INCIDENT_RESOLVED;
 import static io.pgbaton.contracts.EventKind.KEY_ROTATED;
 import static io.pgbaton.contracts.EventKind.NODE_ENROLLED;
 import static io.pgbaton.contracts.EventKind.NODE_FENCED;
@@ -69,7 +70,8 @@ public enum EventFact {
     UPSTREAM("the id of the node that it streams from", STANDBY_FOLLOW, FAILOVER_FOLLOW),
     UPSTREAM_NAME("its name", STANDBY_FOLLOW, FAILOVER_FOLLOW),
     UPSTREAM_CONNINFO("where it is reached", STANDBY_FOLLOW, FAILOVER_FOLLOW),
-    STANDBY_NODE("the standby's id", CHILD_NODE_DISCONNECT, CHILD_NODE_RECONNECT, CHILD_NODE_NEW_CONNECT),
+    STANDBY_NODE(
+            "the standby's id", CHILD_NODE_DISCONNECT, CHILD_NODE_RECONNECT, CHILD_NODE_NEW_CONNECT, INCIDENT_RESOLVED),
     CLONED("true when it could not be rewound, and was cloned anew", NODE_REJOIN),
     DIVERGED_TIMELINE("the timeline on which it had more than the primary", NODE_REJOIN),
     DIVERGED_AT("the LSN from which on it had", NODE_REJOIN),
@@ -81,7 +83,7 @@ public enum EventFact {
     STANDBYS("the names of those that count", SYNCHRONOUS_CHANGED, SYNCHRONOUS_DEGRADED),
     FENCED("the term that it gave up", NODE_FENCED),
     HOW("how its server was stopped", NODE_FENCED),
-    BY("who did it", NODE_FENCED, INCIDENT_ACKNOWLEDGED),
+    BY("who did it", NODE_FENCED, INCIDENT_ACKNOWLEDGED, INCIDENT_RESOLVED),
     STATE("the server's state", SERVER_DOWN),
     SLOT("the name of a replication slot that nobody uses", SERVER_DEGRADED, SERVER_RESTORED),
     BYTES("bytes of log that it holds back", SERVER_DEGRADED),
@@ -95,6 +97,8 @@ public enum EventFact {
     DELIVERY("the id of the delivery", DELIVERY_EXHAUSTED),
     EVENT("the id of the event that did not arrive", DELIVERY_EXHAUSTED),
     EVENT_KIND("its kind", DELIVERY_EXHAUSTED),
+    INCIDENT_WHAT("the kind of the incident", INCIDENT_ACKNOWLEDGED, INCIDENT_RESOLVED),
+    INCIDENT_ABOUT("what in the cluster it is about", INCIDENT_ACKNOWLEDGED, INCIDENT_RESOLVED),
     FINDING("which of docs/findings.md it is", FINDING_OPENED, FINDING_RESOLVED),
     FINDING_ID("the same in both events of one finding", FINDING_OPENED, FINDING_RESOLVED),
     THING("the slot, setting or disk that it is about", FINDING_OPENED, FINDING_RESOLVED),
