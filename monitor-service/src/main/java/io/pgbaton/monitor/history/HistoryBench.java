@@ -71,7 +71,7 @@ public final class HistoryBench {
             double bare = rows / bench.bareCopy(rows);
             HeartbeatSampler fold = new HeartbeatSampler();
             double service = rows / bench.serviceWay(fold, 0, rows);
-            long firstHeap = heapInUse();
+            long firstHeap = heapInUse(fold);
             long begin = System.nanoTime();
             for (int written = rows; since(begin) < seconds; written += rows) {
                 bench.serviceWay(fold, written, rows);
@@ -85,16 +85,19 @@ public final class HistoryBench {
                     service,
                     service / bare,
                     firstHeap,
-                    heapInUse()));
-            // what it remembers is what could grow
-            Reference.reachabilityFence(fold);
+                    heapInUse(fold)));
         }
     }
 
-    private static long heapInUse() {
-        MemoryMXBean memory = ManagementFactory.getMemoryMXBean();
-        memory.gc();
-        return memory.getHeapMemoryUsage().getUsed();
+    /// With all that `fold` remembers, which is what could grow.
+    private static long heapInUse(HeartbeatSampler fold) {
+        try {
+            MemoryMXBean memory = ManagementFactory.getMemoryMXBean();
+            memory.gc();
+            return memory.getHeapMemoryUsage().getUsed();
+        } finally {
+            Reference.reachabilityFence(fold);
+        }
     }
 
     /// One for all rows, as a large fleet has them: without an index by cluster.

@@ -26,6 +26,7 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -96,6 +97,10 @@ class DispatcherTest implements Courier, DeadLetterQueue {
         throw new AssertionError(why);
     }
 
+    private void arrives(String id) {
+        Objects.requireNonNull(begun.get(id), "it was not begun").complete(DELIVERED);
+    }
+
     private String happens(String cluster, int offset) {
         QueuedDelivery queued = new QueuedDelivery(
                 Events.delivery(Events.failover(cluster), "all", Target.webhook("hook")),
@@ -113,7 +118,7 @@ class DispatcherTest implements Courier, DeadLetterQueue {
         dispatcher.begin();
         assertThat(begun).containsOnlyKeys(first);
 
-        begun.get(first).complete(DELIVERED);
+        arrives(first);
         dispatcher.begin();
 
         assertThat(begun).containsOnlyKeys(first, second);
@@ -125,14 +130,17 @@ class DispatcherTest implements Courier, DeadLetterQueue {
         happens("broken", 0);
         String other = happens("orders", 1);
         dispatcher.begin();
-        begun.get(other).complete(DELIVERED);
+        arrives(other);
         dispatcher.begin();
 
         await().atMost(PATIENCE).until(() -> queue.busy() == 0);
         assertThat(queue.all())
                 .singleElement()
-                .satisfies(left ->
-                        assertThat(left.progress().last().outcome().reply()).contains("a fault of ours"));
+                .satisfies(left -> assertThat(
+                                Objects.requireNonNull(left.progress().last())
+                                        .outcome()
+                                        .reply())
+                        .contains("a fault of ours"));
         assertThat(offsets.marks()).containsEntry(0, 0L);
     }
 
@@ -144,7 +152,7 @@ class DispatcherTest implements Courier, DeadLetterQueue {
         }
         String first = happens("orders", 0);
         dispatcher.begin();
-        begun.get(first).complete(DELIVERED);
+        arrives(first);
         String other = happens("billing", 1);
 
         dispatcher.begin();
@@ -160,7 +168,7 @@ class DispatcherTest implements Courier, DeadLetterQueue {
         await().atMost(PATIENCE).until(() -> begun.containsKey(id));
         Thread receiver = Thread.ofVirtual().start(() -> {
             await().atMost(PATIENCE).until(() -> !dispatcher.isAlive());
-            begun.get(id).complete(DELIVERED);
+            arrives(id);
         });
 
         dispatcher.stop();

@@ -28,6 +28,7 @@ class UnreadableRequests implements VertxOptionsCustomizer {
     private static final long LINGER_MILLIS = 1_000;
 
     @Override
+    @SuppressWarnings("deprecation") // its successor is a builder, which Quarkus keeps to itself
     public void accept(VertxOptions options) {
         options.setTracingOptions(new TracingOptions().setFactory(_ -> new Watch()));
     }
