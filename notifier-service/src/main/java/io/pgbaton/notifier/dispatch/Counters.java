@@ -7,6 +7,7 @@ import io.pgbaton.notifier.delivery.QueuedDelivery;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 
 /// What has been done, for Prometheus. Labels are of low cardinality: kinds and results, never a text.
 public final class Counters {
@@ -47,7 +48,8 @@ public final class Counters {
                                 .description("From when an event happened to when its receiver had it")
                                 .tag("target_kind", kind)
                                 .register(registry))
-                .record(sinceEvent);
+                // the event may say any year up to 9999, which no number of nanoseconds holds
+                .record(TimeUnit.NANOSECONDS.convert(sinceEvent), TimeUnit.NANOSECONDS);
     }
 
     Counter buried() {

@@ -109,7 +109,12 @@ public final class Dispatcher {
         Instant now = clock.instant();
         if (outcome instanceof AttemptOutcome.Delivered && recorder.reserve()) {
             queue.attempted(over.queued, outcome, now);
-            recorder.deliveredInReserved(tried(over.queued, over.attempt, now));
+            try {
+                recorder.deliveredInReserved(tried(over.queued, over.attempt, now));
+            } catch (RuntimeException e) {
+                // it has arrived, and this thread is everybody's
+                LOG.error("after delivery {}: {}", over.queued.id(), e, e);
+            }
         } else {
             onThread(over.queued, () -> conclude(over.queued, over.attempt));
         }

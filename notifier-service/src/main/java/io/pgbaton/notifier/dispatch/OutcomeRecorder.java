@@ -74,9 +74,9 @@ public final class OutcomeRecorder {
 
     /// For a program, which follows no incidents. Waits for nothing.
     void deliveredInReserved(QueuedDelivery queued) {
-        count(queued);
         stores.writer.writeInReserved(queued, DeliveryStatus.DELIVERED, () -> settle(queued));
         queue.done(queued);
+        count(queued);
     }
 
     private void count(QueuedDelivery delivered) {
