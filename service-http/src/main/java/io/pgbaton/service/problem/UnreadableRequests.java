@@ -2,10 +2,12 @@ package io.pgbaton.service.problem;
 
 import io.netty.handler.codec.http.TooLongHttpHeaderException;
 import io.netty.handler.codec.http.TooLongHttpLineException;
+import io.pgbaton.contracts.json.JsonCodec;
 import io.quarkus.vertx.VertxOptionsCustomizer;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
+import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.impl.HttpServerConnection;
@@ -25,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 class UnreadableRequests implements VertxOptionsCustomizer {
 
     /// Who is still sending when his connection is closed does not get to read the answer.
-    private static final long LINGER_MILLIS = 1_000;
+    private static final long LINGER_MILLIS = 2_000;
 
     @Override
     @SuppressWarnings("deprecation") // its successor is a builder, which Quarkus keeps to itself
@@ -60,8 +62,14 @@ class UnreadableRequests implements VertxOptionsCustomizer {
             case TooLongHttpHeaderException _ -> 431;
             default -> 400;
         };
-        request.response().putHeader(HttpHeaders.CONNECTION, HttpHeaders.CLOSE);
-        Problem.of(status, ProblemFilter.sentence(status, "", "")).end(request.response());
+        Buffer problem = Buffer.buffer(JsonCodec.write(Problem.of(status, ProblemFilter.sentence(status, "", ""))));
+        request.response()
+                .setStatusCode(status)
+                .putHeader(HttpHeaders.CONTENT_TYPE, Problem.MEDIA_TYPE)
+                .putHeader(HttpHeaders.CONTENT_LENGTH, Integer.toString(problem.length()))
+                .putHeader(HttpHeaders.CONNECTION, HttpHeaders.CLOSE)
+                .write(problem);
+        // not `end`: Vert.x would close at once
         vertx.setTimer(LINGER_MILLIS, _ -> request.connection().close());
     }
 }
