@@ -5,12 +5,20 @@ import io.pgbaton.fleet.chaos.BusTools;
 import io.pgbaton.fleet.chaos.Expectation;
 import io.pgbaton.fleet.chaos.Scenario;
 import io.pgbaton.fleet.chaos.Testbed;
+import io.pgbaton.fleet.plan.NodePlan;
 import io.pgbaton.fleet.run.FaultTarget;
 import io.pgbaton.fleet.run.Fleet;
 import io.pgbaton.fleet.run.FleetComponent;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /// Kafka and the failover service: gone, frozen, confused.
 final class BusScenarios {
@@ -211,21 +219,37 @@ final class BusScenarios {
         FleetComponent service = service(testbed);
         service.kill();
         service.start();
+        restartStandbysAgents(testbed);
+    }
+
+    /// On a slow machine a start takes longer than the quiet time. An old primary that is back before the others
+    /// can answer is rightly chosen again, and the scene would have shown nothing.
+    private static void restartStandbysAgents(Testbed testbed) {
+        Map<NodePlan, Long> before = new HashMap<>();
         testbed.standbys().forEach(node -> {
+            before.put(node, timesCaughtUp(testbed, node));
             testbed.host(node).kill(FaultTarget.AGENT);
             testbed.host(node).start();
         });
+        before.forEach((node, times) -> testbed.await(
+                "the agent of " + node.label() + " to have read the decision log",
+                () -> timesCaughtUp(testbed, node) > times));
         testbed.hold(Duration.ofSeconds(30), QUIET);
+    }
+
+    private static long timesCaughtUp(Testbed testbed, NodePlan node) {
+        try (Stream<String> log = Files.lines(testbed.fleet().folder().agentLog(node), StandardCharsets.ISO_8859_1)) {
+            return log.filter(line -> line.contains("the decision log is read to its end"))
+                    .count();
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot read the log of " + node.label(), e);
+        }
     }
 
     /// O5: who begins with an empty log asks for the view, and can take over only then.
     private static void logLost(Testbed testbed) {
         testbed.bus().truncateDecisions();
-        testbed.standbys().forEach(node -> {
-            testbed.host(node).kill(FaultTarget.AGENT);
-            testbed.host(node).start();
-        });
-        testbed.hold(Duration.ofSeconds(30), QUIET);
+        restartStandbysAgents(testbed);
         testbed.host(testbed.primary()).kill(FaultTarget.POSTMASTER);
         testbed.awaitSuccessorOf(testbed.primary());
     }
