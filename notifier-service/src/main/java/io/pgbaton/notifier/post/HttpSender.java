@@ -2,7 +2,7 @@ package io.pgbaton.notifier.post;
 
 import io.pgbaton.notifier.delivery.AttemptOutcome;
 import io.pgbaton.notifier.post.host.AddressGuard;
-import io.pgbaton.notifier.post.host.KnownHosts;
+import io.pgbaton.notifier.post.host.RecentAddresses;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
@@ -57,7 +57,7 @@ public final class HttpSender implements AutoCloseable {
     private final AtomicInteger sent = new AtomicInteger();
     private final ClientsByWay<Way, WebClient> clients =
             new ClientsByWay<>(this::client, WebClient::close, System::nanoTime);
-    private final KnownHosts hosts = new KnownHosts(System::nanoTime);
+    private final RecentAddresses hosts = new RecentAddresses(System::nanoTime);
     private final Duration patience;
     private final Clock clock;
 

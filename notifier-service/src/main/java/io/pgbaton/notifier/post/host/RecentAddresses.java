@@ -10,14 +10,14 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 
 /// The addresses that hosts had a moment ago. Java remembers them too, but does not say whether asking would wait.
-public final class KnownHosts {
+public final class RecentAddresses {
 
     private static final Duration FRESH = Duration.ofSeconds(5);
 
     private final Map<String, Found> hosts = new ConcurrentHashMap<>();
     private final LongSupplier nanoTime;
 
-    public KnownHosts(LongSupplier nanoTime) {
+    public RecentAddresses(LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
     }
 
