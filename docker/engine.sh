@@ -40,6 +40,9 @@ remember() {
         "$filter" -t filter -S >/dev/null
         "$filter" -t nat -S >/dev/null
         "$filter-save" >"$state/$filter"
+        # with nftables it is not even then, and dockerd's rules would stay: among them, that nothing is forwarded
+        grep -q '^\*filter' "$state/$filter" || printf '*filter\n:FORWARD ACCEPT [0:0]\nCOMMIT\n' >>"$state/$filter"
+        grep -q '^\*nat' "$state/$filter" || printf '*nat\nCOMMIT\n' >>"$state/$filter"
     done
 }
 
