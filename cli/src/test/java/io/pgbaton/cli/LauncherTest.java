@@ -109,6 +109,30 @@ class LauncherTest {
     }
 
     @Test
+    void theAgentIsTrainedUntilItsStartIsOverHoweverLongThatTakes() throws Exception {
+        Path tools = Files.createDirectories(directory.resolve("tools"));
+        Path slept = Files.createFile(directory.resolve("slept"));
+        executable(tools.resolve("id"), "#!/bin/sh\necho 1000\n");
+        executable(tools.resolve("sleep"), "#!/bin/sh\nPATH=${PATH#*:}\necho >>'" + slept + "'\nsleep 0.02\n");
+        String slow = java("25");
+        // an agent that needs fifty pauses of its trainer, and leaves a cache only after them
+        executable(Path.of(slow, "bin", "java"), """
+                #!/bin/sh
+                [ -n "$PGBATON_AOT_OUTPUT" ] || exit 1
+                until [ "$(wc -l <'%s')" -ge 50 ]; do :; done
+                echo cache >"$PGBATON_AOT_OUTPUT"
+                echo 'DEBUG the start is over' >"${PGBATON_AOT_OUTPUT%%/*}/state/log"
+                """.formatted(slept));
+        Files.delete(home.resolve("lib/cli/a.jar"));
+        Files.delete(home.resolve("lib/cli/b.jar"));
+        Files.delete(home.resolve("lib/failover/quarkus-run.jar"));
+
+        run(Map.of("JAVA_HOME", slow, "PATH", tools + ":" + System.getenv("PATH")), "pgbaton-aot");
+
+        assertThat(home.resolve("lib/agent/agent.aot")).hasContent("cache");
+    }
+
+    @Test
     void anAgentHasItsMemoryBounds() throws Exception {
         Ended ended = run(Map.of("JAVA_HOME", java("25")), "pgbaton-agent", "-f", "x.conf");
 

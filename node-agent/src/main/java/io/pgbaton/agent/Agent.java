@@ -58,10 +58,13 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// One running agent: its parts put together, its threads.
 final class Agent implements AutoCloseable {
 
+    private static final Logger LOG = LoggerFactory.getLogger(Agent.class);
     private static final Duration REHEARSE_AFTER = Duration.ofSeconds(2);
     private static final Duration LAST_REPORT = Duration.ofMillis(100);
 
@@ -218,6 +221,8 @@ final class Agent implements AutoCloseable {
         WalTailFetch.rehearse(peers);
         // what the start has left behind goes back to the host: no other collection comes for hours
         System.gc();
+        // a training run of pgbaton-aot ends at this line
+        LOG.debug("the start is over");
     }
 
     private NodePage page() {

@@ -17,7 +17,9 @@ public final class Training {
 
     /// `LIST -f FILE`: the names of the classes, one a line; then the agent's own arguments.
     public static void main(String[] arguments) throws IOException {
-        load(Files.readAllLines(Path.of(arguments[0])));
+        List<String> names = Files.readAllLines(Path.of(arguments[0]));
+        // last: in the order of their names some come out wrong (Kafka's Time.SYSTEM is null), and no client starts
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> load(names), "training"));
         FailoverWarmUp.play(LeaseRules.of(Duration.ofSeconds(3), Duration.ofMillis(500)));
         Main.main(Arrays.copyOfRange(arguments, 1, arguments.length));
     }
