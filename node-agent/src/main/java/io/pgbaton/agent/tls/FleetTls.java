@@ -19,7 +19,6 @@ import javax.net.ssl.SSLSession;
 import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509ExtendedKeyManager;
-import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
 /// This agent's certificate, and for whom the one at the other end of a connection speaks. That is judged by what
@@ -82,8 +81,9 @@ public final class FleetTls {
         return live.keyManager();
     }
 
-    public X509ExtendedTrustManager trust() {
-        return live.trustManager();
+    /// With [#keys], and with the fleet's authorities as they are at each handshake.
+    public SSLContext context() {
+        return live.context();
     }
 
     /// For whom the other side speaks; empty when it showed no certificate, or one that does not count.

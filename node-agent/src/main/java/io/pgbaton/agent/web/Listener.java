@@ -1,12 +1,12 @@
 package io.pgbaton.agent.web;
 
 import io.netty.channel.Channel;
+import io.netty.handler.ssl.ClientAuth;
 import io.pgbaton.agent.concurrent.EveryMinute;
 import io.pgbaton.agent.concurrent.Pause;
 import io.pgbaton.agent.tls.FleetTls;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.http.ClientAuth;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
@@ -14,7 +14,6 @@ import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.core.net.KeyCertOptions;
 import io.vertx.core.net.SocketAddress;
-import io.vertx.core.net.TrustOptions;
 import io.vertx.core.net.impl.ConnectionBase;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
@@ -110,8 +109,8 @@ public final class Listener implements AutoCloseable {
         access.tls()
                 .ifPresent(tls -> options.setSsl(true)
                         .setKeyCertOptions(KeyCertOptions.wrap(tls.keys()))
-                        .setTrustOptions(TrustOptions.wrap(tls.trust()))
-                        .setClientAuth(access.proven() ? ClientAuth.REQUIRED : ClientAuth.REQUEST));
+                        .setSslEngineOptions(new DirectSslEngineOptions(
+                                tls.context(), access.proven() ? ClientAuth.REQUIRE : ClientAuth.OPTIONAL)));
         return options;
     }
 
