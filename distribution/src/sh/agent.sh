@@ -23,10 +23,13 @@ fi
 # By default the C library keeps memory apart for each of two dozen threads: five megabytes that nobody uses.
 export MALLOC_ARENA_MAX="${MALLOC_ARENA_MAX:-1}"
 # And it keeps what the compiler and a failover have needed for a moment: three megabytes more, given back once a minute.
+# The ahead-of-time cache stays at the address it was made for: moved, all of it is written to, which takes a restarted
+# agent a quarter of a second of its lease and makes 27 MiB its own that are the file's otherwise.
 # A small fixed heap and the first compiler only: an agent shares its host with the server it serves.
 # shellcheck disable=SC2086 # PGBATON_JAVA_OPTS is a list of options
 run_java agent -Xms14m -Xmx48m -Xmn3m -XX:MinHeapFreeRatio=10 -XX:MaxHeapFreeRatio=25 -XX:-ShrinkHeapInSteps \
     -Xss512k -XX:MaxMetaspaceSize=96m -XX:TieredStopAtLevel=1 \
     -XX:+UseCompactObjectHeaders -XX:+ExitOnOutOfMemoryError -XX:-UsePerfData -XX:TrimNativeHeapInterval=60000 \
+    -XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0 \
     --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow \
     ${PGBATON_JAVA_OPTS:-} -cp "$class_path" "$main" "$@"

@@ -70,6 +70,7 @@ public final class Main {
         if (arguments.contains("--survey")) {
             return SurveyCommand.run(file);
         }
+        StartWarmUp.begin();
         AgentConfig.Loaded loaded = AgentFile.load(file);
         if (arguments.contains("--check-config")) {
             loaded.warnings().forEach(warning -> System.err.println("warning: " + warning));

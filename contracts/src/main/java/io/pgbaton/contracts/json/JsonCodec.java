@@ -86,6 +86,16 @@ public final class JsonCodec {
         }
     }
 
+    /// Finds out now how `type` is read, which takes a fresh process tenths of a second.
+    public static void prepareReading(Class<?> type) {
+        var _ = JSON.readerFor(type);
+    }
+
+    /// Finds out now how `type` is written.
+    public static void prepareWriting(Class<?> type) {
+        var _ = JSON.writerFor(type);
+    }
+
     /// For the same form in other places, with texts as they were written.
     public static ObjectMapper mapper() {
         return builder().build();
