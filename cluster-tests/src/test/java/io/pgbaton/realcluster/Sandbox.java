@@ -47,7 +47,7 @@ final class Sandbox {
         Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxr-xr-x"));
         int basePort = FreePort.nextThousand();
         var sandbox = new Sandbox(folder.resolve("fleet"), basePort);
-        // a slow machine takes seconds to start a killed agent again, and it has to be back within its lease
+        // a slow machine keeps an agent waiting for seconds, and nobody is to lose his lease for that
         List<String> words =
                 new ArrayList<>(List.of("up", "--base-port", Integer.toString(basePort), "--agent", "lease=10s"));
         words.addAll(List.of(more));

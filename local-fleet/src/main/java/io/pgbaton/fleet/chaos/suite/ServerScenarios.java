@@ -6,9 +6,17 @@ import io.pgbaton.fleet.chaos.Expectation;
 import io.pgbaton.fleet.chaos.Scenario;
 import io.pgbaton.fleet.chaos.Testbed;
 import io.pgbaton.fleet.plan.NodePlan;
+import io.pgbaton.fleet.process.ProcessId;
 import io.pgbaton.fleet.run.FaultTarget;
+import io.pgbaton.fleet.run.Host;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /// Servers, agents and hosts that die or freeze.
 final class ServerScenarios {
@@ -40,12 +48,11 @@ final class ServerScenarios {
                             testbed.awaitSuccessorOf(testbed.primary());
                         }),
                 new Scenario(
-                        3, "agent-killed", "the primary's agent is killed", Expectation.noFailover(NO_GAP), testbed -> {
-                            testbed.host(testbed.primary()).kill(FaultTarget.AGENT);
-                            testbed.hold(Duration.ofSeconds(20), Duration.ofSeconds(8));
-                            testbed.host(testbed.primary()).start();
-                            testbed.hold(Duration.ofSeconds(10), Duration.ofSeconds(5));
-                        }),
+                        3,
+                        "agent-killed",
+                        "the primary's agent is killed",
+                        Expectation.noFailover(NO_GAP),
+                        ServerScenarios::agentKilled),
                 new Scenario(
                         4,
                         "agent-stopped",
@@ -84,6 +91,36 @@ final class ServerScenarios {
                     testbed.host(testbed.primary()).hang(what);
                     testbed.awaitSuccessorOf(testbed.primary());
                 });
+    }
+
+    /// V2. Until the next agent has renewed the lease, or it is given up, the scene has shown nothing.
+    private static void agentKilled(Testbed testbed) {
+        Host host = testbed.host(testbed.primary());
+        Optional<ProcessId> killed = host.agent();
+        host.kill(FaultTarget.AGENT);
+        long begin = System.nanoTime();
+        testbed.await("another agent", () -> host.agentRuns() && !host.agent().equals(killed));
+        long left = leaseEnd(testbed);
+        testbed.await("the lease to be renewed, or given up", () -> leaseEnd(testbed) != left);
+        if (leaseEnd(testbed) > left) {
+            testbed.note("its lease is renewed again after " + (System.nanoTime() - begin) / 1_000_000 + " ms");
+        }
+        testbed.hold(Duration.ofSeconds(30), Duration.ofSeconds(8));
+    }
+
+    /// By the bus route, in milliseconds of the host's clock; 0 without a lease.
+    private static long leaseEnd(Testbed testbed) {
+        Path file = testbed.fleet().folder().agentState(testbed.primary()).resolve("lease");
+        try {
+            return Files.readAllLines(file).stream()
+                    .filter(line -> line.startsWith("bus="))
+                    .mapToLong(line -> Long.parseLong(line.substring("bus=".length())))
+                    .sum();
+        } catch (NoSuchFileException e) {
+            return 0;
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot read " + file, e);
+        }
     }
 
     /// Whoever is named in the view that promotes goes; the last node takes over.
