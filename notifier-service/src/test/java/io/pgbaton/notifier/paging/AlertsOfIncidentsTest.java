@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.Severity;
-import io.pgbaton.fleet.junit.RealPostgres;
-import io.pgbaton.fleet.postgres.PostgresServer;
 import io.pgbaton.notifier.config.SharedSubscriptions;
 import io.pgbaton.notifier.config.Subscriptions;
 import io.pgbaton.notifier.delivery.AttemptOutcome;
@@ -29,25 +27,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /// Alertmanager knows an alert by its labels, and ends only what it is told the end of.
-@RealPostgres
-class AlertsOfIncidentsTest {
-
-    private OneCluster cluster;
-
-    @BeforeEach
-    void putTogether(PostgresServer postgres) {
-        cluster = new OneCluster(postgres);
-    }
-
-    @AfterEach
-    void forget() {
-        cluster.forget();
-    }
+class AlertsOfIncidentsTest extends OneClusterCase {
 
     @Test
     void anAlertEndsUnderTheLabelsThatItsClusterHadWhenItBegan() {

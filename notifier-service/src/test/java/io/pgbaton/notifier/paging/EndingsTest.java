@@ -5,45 +5,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.pgbaton.contracts.ClusterEvent;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.Severity;
-import io.pgbaton.fleet.junit.RealPostgres;
-import io.pgbaton.fleet.postgres.PostgresServer;
 import io.pgbaton.notifier.delivery.Delivery;
 import io.pgbaton.notifier.delivery.QueuedDelivery;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// What ends without the event that usually says so.
-@RealPostgres
-class EndingsTest {
-
-    private OneCluster cluster;
-
-    @BeforeEach
-    void putTogether(PostgresServer postgres) {
-        cluster = new OneCluster(postgres);
-    }
-
-    @AfterEach
-    void forget() {
-        cluster.forget();
-    }
-
-    private void detaches(int standby) {
-        cluster.happens(cluster.event(
-                EventKind.CHILD_NODE_DISCONNECT,
-                1,
-                "standby n" + standby + " detached",
-                Map.of("standby_node", Integer.toString(standby))));
-    }
+class EndingsTest extends OneClusterCase {
 
     @Test
     void nothingIsWrongWithANodeThatWasTakenOut() {
         cluster.subscribed("pagerduty", Severity.WARNING);
-        detaches(3);
+        cluster.detaches(3);
         cluster.happens(cluster.event(EventKind.SERVER_DEGRADED, 3, "so it is", Map.of("reason", "DISK_FULL")));
         cluster.happens(EventKind.STANDBY_FAILURE, 3);
         cluster.happens(EventKind.STANDBY_FAILURE, 2);
@@ -65,8 +40,8 @@ class EndingsTest {
     @EnumSource(names = {"STANDBY_FOLLOW", "FAILOVER_FOLLOW", "NODE_REJOIN", "STANDBY_PROMOTE"})
     void aStandbyThatMovedOnIsNotDetached(EventKind kind) {
         cluster.subscribed("pagerduty", Severity.WARNING);
-        detaches(2);
-        detaches(3);
+        cluster.detaches(2);
+        cluster.detaches(3);
         cluster.told.clear();
 
         cluster.happens(cluster.event(kind, 2, new ClusterEvent.Outcome(false, Severity.NOTICE, "in vain", Map.of())));

@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.pgbaton.contracts.ClusterEvent;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.Severity;
-import io.pgbaton.fleet.junit.RealPostgres;
-import io.pgbaton.fleet.postgres.PostgresServer;
 import io.pgbaton.notifier.delivery.Target;
 import io.pgbaton.notifier.route.Escalation;
 import io.pgbaton.notifier.route.Routing;
@@ -15,25 +13,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /// What the monitor finds opens, is taken on and ends as all else that is wrong.
-@RealPostgres
-class FindingsAsIncidentsTest {
-
-    private OneCluster cluster;
-
-    @BeforeEach
-    void putTogether(PostgresServer postgres) {
-        cluster = new OneCluster(postgres);
-    }
-
-    @AfterEach
-    void forget() {
-        cluster.forget();
-    }
+class FindingsAsIncidentsTest extends OneClusterCase {
 
     private void finds(String finding, Severity severity, String thing) {
         cluster.happens(cluster.event(

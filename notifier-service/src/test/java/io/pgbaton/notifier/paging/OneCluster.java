@@ -127,6 +127,15 @@ final class OneCluster {
         tellWhatIsDue();
     }
 
+    /// From node 1.
+    void detaches(int standby) {
+        happens(event(
+                EventKind.CHILD_NODE_DISCONNECT,
+                1,
+                "standby n" + standby + " detached",
+                Map.of("standby_node", Integer.toString(standby))));
+    }
+
     /// What the last event makes.
     List<QueuedDelivery> readAgain() {
         return plan.of(List.of(records.getLast()), now).getFirst();

@@ -4,31 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.Severity;
-import io.pgbaton.fleet.junit.RealPostgres;
-import io.pgbaton.fleet.postgres.PostgresServer;
 import io.pgbaton.notifier.delivery.AttemptOutcome;
 import io.pgbaton.notifier.deliverylog.LogUnavailable;
 import io.pgbaton.notifier.deliverylog.ReplayFilter;
 import java.time.Instant;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /// What is told once more leaves no alert that nothing closes, and closes none that is due.
-@RealPostgres
-class ReplayedTest {
-
-    private OneCluster cluster;
-
-    @BeforeEach
-    void putTogether(PostgresServer postgres) {
-        cluster = new OneCluster(postgres);
-    }
-
-    @AfterEach
-    void forget() {
-        cluster.forget();
-    }
+class ReplayedTest extends OneClusterCase {
 
     private void isLost(EventKind kind) {
         AttemptOutcome before = cluster.answer;

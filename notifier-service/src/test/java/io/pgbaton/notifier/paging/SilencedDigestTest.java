@@ -3,8 +3,6 @@ package io.pgbaton.notifier.paging;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.contracts.EventKind;
-import io.pgbaton.fleet.junit.RealPostgres;
-import io.pgbaton.fleet.postgres.PostgresServer;
 import io.pgbaton.notifier.config.SharedSubscriptions;
 import io.pgbaton.notifier.config.Subscriptions;
 import io.pgbaton.notifier.delivery.Target;
@@ -22,25 +20,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /// A silence is about what happens while it lasts, and not about when that is told.
-@RealPostgres
-class SilencedDigestTest {
-
-    private OneCluster cluster;
-
-    @BeforeEach
-    void putTogether(PostgresServer postgres) {
-        cluster = new OneCluster(postgres);
-    }
-
-    @AfterEach
-    void forget() {
-        cluster.forget();
-    }
+class SilencedDigestTest extends OneClusterCase {
 
     private Digests digests() {
         Subscription once = new Subscription(

@@ -1,0 +1,23 @@
+package io.pgbaton.notifier.paging;
+
+import io.pgbaton.fleet.junit.RealPostgres;
+import io.pgbaton.fleet.postgres.PostgresServer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+
+/// Gives each test a [OneCluster] of its own, and clears the database of it afterwards.
+@RealPostgres
+abstract class OneClusterCase {
+
+    OneCluster cluster;
+
+    @BeforeEach
+    void putTogether(PostgresServer postgres) {
+        cluster = new OneCluster(postgres);
+    }
+
+    @AfterEach
+    void forget() {
+        cluster.forget();
+    }
+}
