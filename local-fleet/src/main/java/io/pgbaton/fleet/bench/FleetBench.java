@@ -22,7 +22,14 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.consumer.ConsumerConfig;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -86,7 +93,7 @@ final class FleetBench implements Runnable {
                 monitor.awaitReady();
                 List<Measurement> figures = measure(monitor, history);
                 if (away > 0) {
-                    figures.addAll(catchUp(monitor, history));
+                    figures.addAll(catchUp(monitor, history, broker));
                 }
                 bench.show(figures);
             } finally {
@@ -146,43 +153,57 @@ final class FleetBench implements Runnable {
         figures.add(new Measurement("heap in use", used / (1 << 20), "MiB", heap));
         figures.add(new Measurement("resident", monitor.usage().residentMib(), "MiB", ""));
         figures.add(new Measurement("/metrics", metrics.length() / 1e6, "MB", ""));
-        figures.add(calls(monitor, "first page of clusters", FIRST_PAGE));
+        figures.addAll(calls(monitor, "first page of clusters", FIRST_PAGE));
         String day = "/api/v1/clusters/cluster-00007/series?from="
                 + Clock.systemUTC().instant().minus(Duration.ofDays(1));
-        figures.add(calls(monitor, "last day of a cluster", day));
+        figures.addAll(calls(monitor, "last day of a cluster", day));
         figures.add(new Measurement("that day's answer", monitor.get(day).length() / 1e3, "kB", ""));
         return figures;
     }
 
-    private List<Measurement> catchUp(MonitorProcess monitor, PostgresServer history) {
+    private List<Measurement> catchUp(MonitorProcess monitor, PostgresServer history, KafkaBroker broker) {
         NewestRow newest = new NewestRow(history);
         long before = newest.heartbeatsStored();
         long stopped = System.nanoTime();
         history.stop(StopMode.FAST);
         pass(away);
-        Measurement page = calls(monitor, "first page without the database", FIRST_PAGE);
+        List<Measurement> figures = new ArrayList<>(calls(monitor, "first page without the database", FIRST_PAGE));
         history.start();
         long back = System.nanoTime();
-        boolean caughtUp = false;
         // at less than twice the rate of arrival there is no need to know how much less
-        for (Deadline enough = Deadline.in(Duration.ofSeconds(away).plus(LONGEST)); !caughtUp; pass(1)) {
-            if (enough.passed()) {
-                throw new FleetException("the history is still " + Math.round(newest.ageSeconds()) + " s behind");
+        Deadline enough = Deadline.in(Duration.ofSeconds(away).plus(LONGEST));
+        // by all partitions: the newest row is fresh as soon as the first of them has caught up
+        try (Consumer<byte[], byte[]> ends = new KafkaConsumer<>(
+                Map.of(ConsumerConfig.BOOTSTRAP_SERVERS_CONFIG, broker.bootstrapServers()),
+                new ByteArrayDeserializer(),
+                new ByteArrayDeserializer())) {
+            while (heartbeatsSent(ends) - newest.heartbeatsStored() > 3L * clusters * FRESH_SECONDS) {
+                if (enough.passed()) {
+                    throw new FleetException("the history has not caught up in as long as its database was away");
+                }
+                pass(1);
             }
-            caughtUp = newest.ageSeconds() <= FRESH_SECONDS;
         }
         long end = System.nanoTime();
         double arrival = (newest.heartbeatsStored() - before) / ((end - stopped) / 1e9);
-        return List.of(
-                page,
-                new Measurement("heartbeats stored, with the outage", arrival, "a second", 3 * clusters + ""),
-                new Measurement("caught up after", (end - back) / 1e9, "s", ""),
-                new Measurement(
-                        "that is, to the rate of arrival", (double) (end - stopped) / (end - back), "times", "3"));
+        figures.add(new Measurement("heartbeats stored, with the outage", arrival, "a second", 3 * clusters + ""));
+        figures.add(new Measurement("caught up after", (end - back) / 1e9, "s", ""));
+        figures.add(new Measurement(
+                "that is, to the rate of arrival", (double) (end - stopped) / (end - back), "times", "3"));
+        return figures;
     }
 
-    /// The slowest but one of a hundred, or of as many as there were in a while.
-    private static Measurement calls(MonitorProcess monitor, String what, String path) {
+    private static long heartbeatsSent(Consumer<byte[], byte[]> consumer) {
+        List<TopicPartition> partitions = IntStream.range(0, Topic.DEFAULT_PARTITIONS)
+                .mapToObj(number -> new TopicPartition(Topic.HEARTBEATS.topicName(), number))
+                .toList();
+        return consumer.endOffsets(partitions).values().stream()
+                .mapToLong(Long::longValue)
+                .sum();
+    }
+
+    /// The median, and the slowest but one of a hundred, or of as many as there were in a while.
+    private static List<Measurement> calls(MonitorProcess monitor, String what, String path) {
         List<Double> millis = new ArrayList<>();
         Deadline enough = Deadline.in(LONGEST);
         while (millis.size() < CALLS && !enough.passed()) {
@@ -191,8 +212,10 @@ final class FleetBench implements Runnable {
             millis.add((System.nanoTime() - begin) / 1e6);
         }
         millis.sort(null);
-        return new Measurement(
-                what + ", 99 of 100 calls within", millis.get(Math.max(0, millis.size() - 2)), "ms", "50");
+        return List.of(
+                new Measurement(what + ", half of the calls within", millis.get(millis.size() / 2), "ms", ""),
+                new Measurement(
+                        what + ", 99 of 100 calls within", millis.get(Math.max(0, millis.size() - 2)), "ms", "50"));
     }
 
     /// Nothing to wait for: only time has to pass.

@@ -26,13 +26,14 @@ public final class ChaosTable {
                 .orElse("holds");
         return String.format(
                 Locale.ROOT,
-                "%-26s gap %6d ms, %d handovers, %d lost, %d conflicts: %s",
+                "%-26s gap %6d ms, %d handovers, %d lost, %d conflicts: %s%s",
                 outcome.scene(),
                 figures.gapMillis(),
                 figures.handovers(),
                 figures.lost(),
                 figures.conflicts(),
-                verdict);
+                verdict,
+                outcome.notes().isEmpty() ? "" : " (" + String.join("; ", outcome.notes()) + ")");
     }
 
     /// The median gap of each scenario with the sum of what must never be.
