@@ -45,7 +45,8 @@ public final class BusProblem {
                 .orElse(root.getClass().getSimpleName());
     }
 
-    static <T> Optional<T> find(Throwable failure, Class<T> kind) {
+    /// The first of that kind among `failure` and its causes.
+    public static <T> Optional<T> find(Throwable failure, Class<T> kind) {
         for (Throwable each = failure; each != null; each = each.getCause()) {
             if (kind.isInstance(each)) {
                 return Optional.of(kind.cast(each));

@@ -10,8 +10,9 @@ import io.pgbaton.agent.survey.SurveyCommand;
 import io.pgbaton.contracts.Topic;
 import io.pgbaton.credentials.renewal.CredentialsRenewal;
 import io.pgbaton.kafka.BusAddress;
-import io.pgbaton.kafka.BusCheck;
 import io.pgbaton.kafka.BusSecurity;
+import io.pgbaton.kafka.check.BusCheck;
+import io.pgbaton.kafka.check.PlainPortCheck;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
@@ -104,7 +105,9 @@ public final class Main {
 
     /// A broker on this host that asks for nothing may come later; any other may refuse this agent.
     private static void checkBus(BusAddress kafka) {
-        if (kafka.isLoopback() && kafka.security().equals(BusSecurity.NONE)) {
+        if (kafka.isLoopback()
+                && kafka.security().equals(BusSecurity.NONE)
+                && PlainPortCheck.problem(kafka, "kafka.").isEmpty()) {
             return;
         }
         Logs.silenceKafka();

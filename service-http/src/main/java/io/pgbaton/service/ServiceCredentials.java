@@ -7,6 +7,7 @@ import io.pgbaton.credentials.record.SignatureRules;
 import io.pgbaton.kafka.BusAddress;
 import io.pgbaton.kafka.BusSecurity;
 import io.pgbaton.kafka.SignedRecords;
+import io.pgbaton.kafka.check.PlainPortCheck;
 import io.quarkus.runtime.configuration.ConfigurationException;
 import io.smallrye.config.SmallRyeConfig;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -52,6 +53,11 @@ public class ServiceCredentials {
         } catch (IllegalArgumentException e) {
             throw new ConfigurationException(e.getMessage());
         }
+        // here, since no client of Kafka is made without this
+        String servers = all.getOptionalValue("pgbaton.bus", String.class).orElse("127.0.0.1:9092");
+        PlainPortCheck.problem(new BusAddress(servers, security), KAFKA + ".").ifPresent(why -> {
+            throw new ConfigurationException("pgbaton.bus: Kafka at " + servers + ": " + why);
+        });
     }
 
     /// Empty where it has none: then nothing is signed, and HTTP has neither TLS nor login.

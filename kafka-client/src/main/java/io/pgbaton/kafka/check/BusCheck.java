@@ -1,5 +1,8 @@
-package io.pgbaton.kafka;
+package io.pgbaton.kafka.check;
 
+import io.pgbaton.kafka.BusAddress;
+import io.pgbaton.kafka.BusProblem;
+import io.pgbaton.kafka.ClientSettings;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -42,7 +45,10 @@ public final class BusCheck {
     /// One line that says what is wrong; empty when Kafka answers and allows what `needed` names by topic. A
     /// topic that is not there yet needs nothing.
     public Optional<String> problem(Map<String, Set<AclOperation>> needed) throws InterruptedException {
-        return problem(needed, true);
+        Optional<String> foreign = PlainPortCheck.problem(bus, prefix);
+        return foreign.isPresent()
+                ? foreign.map(why -> "Kafka at " + bus.bootstrapServers() + ": " + why)
+                : problem(needed, true);
     }
 
     private Optional<String> problem(Map<String, Set<AclOperation>> needed, boolean first) throws InterruptedException {
@@ -98,18 +104,13 @@ public final class BusCheck {
         if (open.isEmpty()) {
             return Optional.of("no connection can be made");
         }
-        boolean tls = speaksTls(open.get());
-        String protocol = prefix + "security.protocol";
-        if (tls && !bus.security().isEncrypted()) {
-            return Optional.of("the port asks for TLS: set " + protocol + " to SSL or SASL_SSL");
-        }
-        if (!tls && bus.security().isEncrypted()) {
-            return Optional.of("the port does not speak TLS, for which " + protocol + " asks");
+        if (bus.security().isEncrypted() && !speaksTls(open.get())) {
+            return Optional.of("the port does not speak TLS, for which " + prefix + "security.protocol asks");
         }
         return Optional.empty();
     }
 
-    private static InetSocketAddress addressOf(String place) {
+    static InetSocketAddress addressOf(String place) {
         int colon = place.lastIndexOf(':');
         String host = place.substring(0, colon).strip();
         return new InetSocketAddress(

@@ -71,6 +71,7 @@ public final class AgentProducer implements AutoCloseable {
     private synchronized KafkaProducer<byte[], byte[]> open() {
         KafkaProducer<byte[], byte[]> current = producer;
         if (current == null) {
+            BusSettings.requireBroker(kafka);
             current = new KafkaProducer<>(BusSettings.producer(kafka, client));
             producer = current;
         }

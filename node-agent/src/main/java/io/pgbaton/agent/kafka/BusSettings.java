@@ -2,10 +2,12 @@ package io.pgbaton.agent.kafka;
 
 import io.pgbaton.kafka.BusAddress;
 import io.pgbaton.kafka.ClientSettings;
+import io.pgbaton.kafka.check.PlainPortCheck;
 import java.time.Duration;
 import java.util.Map;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.producer.ProducerConfig;
+import org.apache.kafka.common.KafkaException;
 
 /// What an agent's Kafka clients need otherwise than those of all parts: little memory, and no news that is old.
 final class BusSettings {
@@ -36,5 +38,13 @@ final class BusSettings {
         settings.put(ConsumerConfig.FETCH_MAX_BYTES_CONFIG, 2 * 1024 * 1024);
         settings.put(ConsumerConfig.MAX_PARTITION_FETCH_BYTES_CONFIG, 1024 * 1024);
         return settings;
+    }
+
+    /// Throws a [KafkaException] when a client would meet what is no broker for it. An agent lives on without Kafka:
+    /// its standbys may vouch for its lease.
+    static void requireBroker(BusAddress kafka) {
+        PlainPortCheck.problem(kafka, "kafka.").ifPresent(why -> {
+            throw new KafkaException(why);
+        });
     }
 }

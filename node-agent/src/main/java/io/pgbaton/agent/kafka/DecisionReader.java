@@ -81,7 +81,7 @@ public final class DecisionReader implements Runnable {
     @Override
     public void run() {
         while (!Thread.currentThread().isInterrupted()) {
-            try (KafkaConsumer<byte[], byte[]> consumer = new KafkaConsumer<>(BusSettings.consumer(kafka, client))) {
+            try (KafkaConsumer<byte[], byte[]> consumer = open()) {
                 follow(consumer);
             } catch (InterruptException e) {
                 Thread.currentThread().interrupt();
@@ -90,6 +90,11 @@ public final class DecisionReader implements Runnable {
                 Pause.millis(500);
             }
         }
+    }
+
+    private KafkaConsumer<byte[], byte[]> open() {
+        BusSettings.requireBroker(kafka);
+        return new KafkaConsumer<>(BusSettings.consumer(kafka, client));
     }
 
     private void follow(KafkaConsumer<byte[], byte[]> consumer) {

@@ -95,15 +95,36 @@ class SecuredKafkaTest {
                 .doesNotContain("hunter2");
     }
 
-    @Test
-    void anAgentWorksOverTlsWithinItsHeap() throws IOException {
-        Path file = configuration(kafka.bootstrapServers(), kafka.login(AGENT, SecuredKafka.PASSWORD));
-        Path log = folder.resolve("agent.log");
-        ClusterId cluster = new ClusterId("secured");
-        Process agent = new ProcessBuilder(OsUser.forServers().command(AgentProgram.commandLine(file)))
+    private Process start(Map<String, String> login, Path log) throws IOException {
+        Path file = configuration(kafka.bootstrapServers(), login);
+        return new ProcessBuilder(OsUser.forServers().command(AgentProgram.commandLine(file)))
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile())
                 .start();
+    }
+
+    @Test
+    void anAgentThatForgotTlsSaysSoAndLivesOn() throws IOException, InterruptedException {
+        Path log = folder.resolve("plain.log");
+        Process agent = start(Map.of(), log);
+        try {
+            String why = " at " + kafka.bootstrapServers() + ": the port asks for TLS";
+            await().atMost(PATIENCE)
+                    .until(() -> !agent.isAlive()
+                            || (Files.readString(log).contains("not acknowledged by Kafka" + why)
+                                    && Files.readString(log).contains("waiting for Kafka" + why)));
+
+            assertThat(agent.isAlive()).as(Files.readString(log)).isTrue();
+        } finally {
+            agent.destroyForcibly().waitFor();
+        }
+    }
+
+    @Test
+    void anAgentWorksOverTlsWithinItsHeap() throws IOException {
+        Path log = folder.resolve("agent.log");
+        ClusterId cluster = new ClusterId("secured");
+        Process agent = start(kafka.login(AGENT, SecuredKafka.PASSWORD), log);
         try (TestBus bus = new TestBus(kafka.broker().bootstrapServers(), cluster)) {
             await().atMost(PATIENCE)
                     .until(() -> bus.last(new NodeId(3)).isPresent()

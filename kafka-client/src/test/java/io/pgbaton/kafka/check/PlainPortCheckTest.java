@@ -1,0 +1,61 @@
+package io.pgbaton.kafka.check;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.pgbaton.kafka.BusAddress;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.util.HexFormat;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// Real brokers are asked by the tests of the agent.
+class PlainPortCheckTest {
+
+    @ParameterizedTest
+    @CsvSource({
+        "15030300020250, the port asks for TLS: set kafka.security.protocol to SSL or SASL_SSL",
+        "485454502f312e31, what answers at this port is no Kafka broker",
+        "ffffffff, what answers at this port is no Kafka broker",
+        "000001c6,"
+    })
+    void theFirstToAnswerIsJudgedThoughAnotherSaysNothing(String answer, String expected) throws IOException {
+        try (ServerSocket silent = listening();
+                ServerSocket speaking = listening()) {
+            Thread.ofPlatform().daemon().start(() -> answerOnce(speaking, answer));
+            BusAddress bus = BusAddress.plain(placeOf(silent) + "," + placeOf(speaking));
+
+            assertThat(PlainPortCheck.problem(bus, "kafka.")).isEqualTo(Optional.ofNullable(expected));
+        }
+    }
+
+    @Test
+    void whereNobodyAnswersKafkaMayStillCome() throws IOException {
+        try (ServerSocket silent = listening()) {
+            BusAddress bus = BusAddress.plain(placeOf(silent) + ",127.0.0.1:1,no port");
+
+            assertThat(PlainPortCheck.problem(bus, "kafka.")).isEmpty();
+        }
+    }
+
+    private static ServerSocket listening() throws IOException {
+        return new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1"));
+    }
+
+    private static String placeOf(ServerSocket socket) {
+        return "127.0.0.1:" + socket.getLocalPort();
+    }
+
+    private static void answerOnce(ServerSocket server, String hex) {
+        try (Socket client = server.accept()) {
+            client.getOutputStream().write(HexFormat.of().parseHex(hex));
+            client.getInputStream().readAllBytes();
+        } catch (IOException _) {
+            // it has read what it needs
+        }
+    }
+}

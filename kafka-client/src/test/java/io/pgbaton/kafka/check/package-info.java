@@ -1,0 +1,4 @@
+@NullMarked
+package io.pgbaton.kafka.check;
+
+import org.jspecify.annotations.NullMarked;
