@@ -45,6 +45,7 @@ import io.pgbaton.agent.state.DurableStanding;
 import io.pgbaton.agent.state.LeaseState;
 import io.pgbaton.agent.state.StateRestore;
 import io.pgbaton.agent.tls.FleetTls;
+import io.pgbaton.agent.warmup.FailoverWarmUp;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.json.JsonCodec;

@@ -6,6 +6,7 @@ import io.pgbaton.agent.config.ConfigProblem;
 import io.pgbaton.agent.disk.StateDirectory;
 import io.pgbaton.agent.disk.StateProblem;
 import io.pgbaton.agent.guard.Guard;
+import io.pgbaton.agent.warmup.FailoverWarmUp;
 import io.pgbaton.contracts.Topic;
 import io.pgbaton.kafka.SignedRecords;
 import java.io.IOException;

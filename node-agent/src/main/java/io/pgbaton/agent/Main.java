@@ -7,6 +7,7 @@ import io.pgbaton.agent.disk.StateDirectory;
 import io.pgbaton.agent.disk.StateProblem;
 import io.pgbaton.agent.survey.RepmgrdCheck;
 import io.pgbaton.agent.survey.SurveyCommand;
+import io.pgbaton.agent.warmup.StartWarmUp;
 import io.pgbaton.contracts.Topic;
 import io.pgbaton.credentials.renewal.CredentialsRenewal;
 import io.pgbaton.kafka.BusAddress;

@@ -1,4 +1,4 @@
-package io.pgbaton.agent;
+package io.pgbaton.agent.warmup;
 
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.json.JsonCodec;
@@ -7,11 +7,12 @@ import java.lang.management.ManagementFactory;
 
 /// What the first heartbeat needs and no configuration changes, made ready on another processor while the main thread
 /// reads settings and keys. An agent that was killed has what is left of its lease for all of it (V2).
-final class StartWarmUp {
+public final class StartWarmUp {
 
     private StartWarmUp() {}
 
-    static void begin() {
+    /// Returns at once.
+    public static void begin() {
         Thread.ofPlatform().daemon().name("warm-up").start(() -> {
             JsonCodec.prepareReading(ClusterView.class);
             JsonCodec.prepareWriting(Heartbeat.class);

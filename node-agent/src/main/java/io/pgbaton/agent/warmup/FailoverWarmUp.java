@@ -1,4 +1,4 @@
-package io.pgbaton.agent;
+package io.pgbaton.agent.warmup;
 
 import io.pgbaton.agent.act.promote.ElectionResponder;
 import io.pgbaton.agent.lease.LeaseClock;

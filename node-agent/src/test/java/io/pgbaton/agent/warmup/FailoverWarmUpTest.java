@@ -1,4 +1,4 @@
-package io.pgbaton.agent;
+package io.pgbaton.agent.warmup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package io.pgbaton.agent;
+package io.pgbaton.agent.warmup;
 
 import io.pgbaton.agent.lease.HostClock;
 import io.pgbaton.agent.lease.LeaseRecord;
