@@ -42,18 +42,14 @@ final class Sandbox {
     }
 
     static Sandbox up(String... more) throws IOException, InterruptedException {
-        // a slow machine keeps an agent waiting for seconds, and nobody is to lose his lease for that
-        return upWithLease("10s", more);
-    }
-
-    static Sandbox upWithLease(String lease, String... more) throws IOException, InterruptedException {
         // not below the repository: the servers run as an unprivileged user, who must be able to reach it
         Path folder = Files.createTempDirectory(Path.of("/var/tmp"), "pgbaton-e2e-");
         Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxr-xr-x"));
         int basePort = FreePort.nextThousand();
         var sandbox = new Sandbox(folder.resolve("fleet"), basePort);
+        // a slow machine takes seconds to start a killed agent again, and it has to be back within its lease
         List<String> words =
-                new ArrayList<>(List.of("up", "--base-port", Integer.toString(basePort), "--agent", "lease=" + lease));
+                new ArrayList<>(List.of("up", "--base-port", Integer.toString(basePort), "--agent", "lease=10s"));
         words.addAll(List.of(more));
         Ended up = sandbox.run(words.toArray(String[]::new));
         if (up.status() != 0) {

@@ -43,8 +43,7 @@ class WholeStoryTest {
 
     @BeforeAll
     static void bringAFleetUpAndTellTheStory() throws IOException, InterruptedException {
-        // a killed agent has to be back within its lease on the slowest machine, beside a whole fleet and a browser
-        sandbox = Sandbox.upWithLease("20s");
+        sandbox = Sandbox.up();
         playwright = Playwright.create(
                 new Playwright.CreateOptions().setEnv(Map.of("PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD", "1")));
         browser = playwright.chromium().launch(chromium());
