@@ -37,7 +37,7 @@ class RealFaultsTest {
         OUTCOMES.putAll(ChaosProcess.play(SCENES));
         // V2 holds while the guard brings the agent back within the lease: how soon that is on a machine that does
         // nothing else is for ./bench failover, and here something else may be going on
-        OUTCOMES.putAll(ChaosProcess.play(List.of("agent-killed"), "--agent", "lease=30s"));
+        OUTCOMES.putAll(ChaosProcess.play(List.of("agent-killed"), "--agent", "lease=10s"));
     }
 
     @ParameterizedTest
