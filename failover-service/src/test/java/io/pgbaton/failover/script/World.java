@@ -89,8 +89,12 @@ public final class World {
     }
 
     public static World ofNodes(int count, FailoverRules.Conduct conduct) {
-        World world = new World(
-                new FailoverRules(RULES.lease(), RULES.drift(), RULES.timeouts(), RULES.maximumLag(), conduct));
+        return ofNodes(count, conduct, RULES.lease());
+    }
+
+    /// `lease` is the service's: the agents keep theirs, which is no longer.
+    public static World ofNodes(int count, FailoverRules.Conduct conduct, Duration lease) {
+        World world = new World(new FailoverRules(lease, RULES.drift(), RULES.timeouts(), RULES.maximumLag(), conduct));
         for (int node = 1; node <= count; node++) {
             world.agent(node);
         }

@@ -28,7 +28,7 @@ public record Cascade(Situation situation) {
             return null;
         }
         return wanted(member, profile)
-                .filter(node -> node.equals(present) ? !isGone(node) : isBack(node))
+                .filter(node -> node.equals(present) ? !situation.hasLeftPrimary(node, GONE_FOR) : isBack(node))
                 .orElse(situation.primary());
     }
 
@@ -75,21 +75,6 @@ public record Cascade(Situation situation) {
             next = situation.view().member(next.get()).flatMap(member -> Optional.ofNullable(member.upstream()));
         }
         return false;
-    }
-
-    private boolean isGone(NodeId node) {
-        boolean silent = situation
-                        .evidence()
-                        .silence(node, situation.moment())
-                        .compareTo(situation.rules().standbySilence())
-                >= 0;
-        return silent
-                || situation
-                        .of(node)
-                        .heard()
-                        .filter(heard -> heard.condition() != Condition.STREAMING)
-                        .filter(heard -> heard.lasted(situation.moment()).compareTo(GONE_FOR) >= 0)
-                        .isPresent();
     }
 
     private boolean isBack(NodeId node) {

@@ -199,21 +199,7 @@ public final class Membership {
                                 .silence(situation.primary(), situation.moment())
                                 .compareTo(situation.rules().lease().dividedBy(2))
                         < 0;
-        if (!primaryWell) {
-            return false;
-        }
-        boolean silent = situation
-                        .evidence()
-                        .silence(node, situation.moment())
-                        .compareTo(situation.rules().standbySilence())
-                >= 0;
-        boolean detached = situation
-                .of(node)
-                .heard()
-                .filter(heard -> heard.condition() != Condition.STREAMING)
-                .filter(heard -> heard.lasted(situation.moment()).compareTo(STRAYED_FOR) >= 0)
-                .isPresent();
-        return silent || detached;
+        return primaryWell && situation.hasLeftPrimary(node, STRAYED_FOR);
     }
 
     private boolean isOfThisSystem(Heartbeat heartbeat) {

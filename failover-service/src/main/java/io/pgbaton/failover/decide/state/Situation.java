@@ -9,6 +9,8 @@ import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.report.Heartbeat;
 import io.pgbaton.contracts.report.NodeProfile;
 import io.pgbaton.failover.evidence.ClusterEvidence;
+import io.pgbaton.failover.evidence.Condition;
+import io.pgbaton.failover.evidence.LastHeartbeat;
 import io.pgbaton.failover.evidence.MonotonicTime;
 import io.pgbaton.failover.evidence.NodeEvidence;
 import java.time.Duration;
@@ -89,6 +91,21 @@ public record Situation(ClusterState state, FailoverRules rules, DecisionTime no
     public boolean isHeard(NodeId node) {
         return of(node).heard().isPresent()
                 && evidence().silence(node, moment()).compareTo(rules.silence()) < 0;
+    }
+
+    /// Whether this standby has been silent for too long, or has not streamed for `atLeast`. Only the time up to the
+    /// primary's last heartbeat counts: when a primary is lost its standbys lose it at once, and a long lease goes
+    /// on for a while (rule M2).
+    public boolean hasLeftPrimary(NodeId node, Duration atLeast) {
+        return of(primary())
+                .heard()
+                .map(LastHeartbeat::at)
+                .filter(then -> evidence().silence(node, then).compareTo(rules.standbySilence()) >= 0
+                        || of(node).heard()
+                                .filter(heard -> heard.condition() != Condition.STREAMING)
+                                .filter(heard -> heard.lasted(then).compareTo(atLeast) >= 0)
+                                .isPresent())
+                .isPresent();
     }
 
     public boolean isMarked(Milestone mark) {

@@ -1,0 +1,71 @@
+package io.pgbaton.failover.decide.membership;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.pgbaton.contracts.decision.ClusterView;
+import io.pgbaton.contracts.decision.Decision;
+import io.pgbaton.contracts.id.NodeId;
+import io.pgbaton.failover.script.ScriptedAgent;
+import io.pgbaton.failover.script.World;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Standbys lose their primary at once, the service only when its lease is over. What they say meanwhile is not held
+/// against them, however long that takes (rule M2).
+class LongLeaseTest {
+
+    private static World withLease(int seconds) {
+        World world = World.ofNodes(3, World.RULES.conduct(), Duration.ofSeconds(seconds));
+        world.run(Duration.ofSeconds(10));
+        return world;
+    }
+
+    private static void loseHostOfPrimary(World world) {
+        world.get(1).silent = true;
+        for (ScriptedAgent standby : List.of(world.get(2), world.get(3))) {
+            standby.upstream = null;
+            standby.stubborn = true;
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {3, 10, 12, 20, 30, 120, 300})
+    void aLostPrimaryIsFailedOverWhenItsLeaseEnds(int seconds) {
+        World world = withLease(seconds);
+        int written = world.log.size();
+
+        loseHostOfPrimary(world);
+        world.run(Duration.ofSeconds(seconds - 1));
+
+        assertThat(world.log.subList(written, world.log.size())).noneMatch(Decision.ViewChanged.class::isInstance);
+        world.agents.values().forEach(agent -> agent.stubborn = false);
+        assertThat(world.runUntil(() -> world.isSteady(2), Duration.ofSeconds(6)))
+                .isTrue();
+    }
+
+    @Test
+    void aServiceThatReadNothingForAWhileDoesNotTakeThePrimaryForWell() {
+        World world = withLease(30);
+        loseHostOfPrimary(world);
+        world.run(Duration.ofSeconds(8));
+
+        world.pause(Duration.ofSeconds(2));
+        world.run(Duration.ofSeconds(10));
+
+        assertThat(world.view().members()).allMatch(ClusterView.Member::electable);
+    }
+
+    @Test
+    void whoLeavesAPrimaryThatIsWellIsNotElectableAsSoonAsWithAShortLease() {
+        World world = withLease(30);
+        world.get(2).stubborn = true;
+        world.get(2).upstream = null;
+
+        world.run(Duration.ofSeconds(7));
+
+        assertThat(world.view().member(new NodeId(2)).orElseThrow().electable()).isFalse();
+    }
+}
