@@ -20,7 +20,8 @@ adopt_agent() {
 # Ahead of the server's processes, where this user may do that: on a busy host the lease goes first.
 find_priority() {
     priority='nice -n -15'
-    [ -z "$(apart $priority true 2>&1)" ] || priority=''
+    refusal=`apart $priority true 2>&1`
+    [ -z "$refusal" ] || priority=''
 }
 
 start_agent() {
@@ -76,7 +77,9 @@ bury_agent() {
         *) delay=5000 ;;
     esac
     failures=$((failures + 1)) restart_at=$((now + delay))
-    log WARNING "the agent (pid $agent) is gone: started again $([ "$delay" -eq 0 ] && echo now || echo "in $delay ms")"
+    when=now
+    [ "$delay" -eq 0 ] || when="in $delay ms"
+    log WARNING "the agent (pid $agent) is gone: started again $when"
     agent='' first='' fenced_at=''
 }
 

@@ -38,7 +38,7 @@ read_conf() {
             *) strip "${stripped%%#*}" && value=$stripped ;;
         esac
         case $name in
-            *[A-Z]*) name=$(printf '%s' "$name" | tr '[:upper:]' '[:lower:]') ;;
+            *[A-Z]*) name=`printf '%s' "$name" | tr '[:upper:]' '[:lower:]'` ;;
         esac
         take_setting "$1" "$2" || return 1
     done <"$1"

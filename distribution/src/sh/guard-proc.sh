@@ -32,7 +32,8 @@ apart() {
 }
 
 log() {
-    printf '%s %s guard: %s\n' "$(apart date '+%Y-%m-%d %H:%M:%S.%3N%:z')" "$1" "$2" >&2
+    logged_at=`apart date '+%Y-%m-%d %H:%M:%S.%3N%:z'`
+    printf '%s %s guard: %s\n' "$logged_at" "$1" "$2" >&2
 }
 
 # Says the same thing once, however often it is found.

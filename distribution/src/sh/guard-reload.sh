@@ -36,12 +36,12 @@ reload_step() {
 # The server is watched for the settings that the guard began with. Only how long its shutdown may take can change.
 read_again() {
     was="$cluster $node_id $watchdog $data $state"
-    again=$(
+    again=`
         exec 8>&- 9>&-
         read_settings "$conf" || exit 1
         [ "$guarded" != off ] && [ "$was" = "$cluster $node_id $watchdog $data $state" ] || exit 2
         echo "$shutdown_millis"
-    )
+    `
     case $? in
         0) return 0 ;;
         1) log WARNING "not reloaded: $conf is not as it should be: pgbaton-agent --check-config -f $conf" ;;

@@ -80,7 +80,7 @@ find_server() {
         esac
         # the directory itself is gone or moved away: the kernel still knows its name
         if [ ! -d "$data" ]; then
-            case $(apart readlink "$entry/cwd" 2>/dev/null) in
+            case `apart readlink "$entry/cwd" 2>/dev/null` in
                 "$data" | "$data (deleted)") ;;
                 *) continue ;;
             esac
@@ -167,7 +167,7 @@ find_cgroup() {
             # a guard that comes back may have been started in the server's
             own=$mount${path%/pgbaton-server-*}
             [ -w "$own/cgroup.procs" ] || continue
-            cgroup=$own/pgbaton-server-$(apart stat -c %d-%i "$state")
+            cgroup=$own/pgbaton-server-`apart stat -c %d-%i "$state"`
             [ -d "$cgroup" ] || mkdir "$cgroup" 2>/dev/null
             [ ! -w "$cgroup/cgroup.kill" ] || return 0
             cgroup=''

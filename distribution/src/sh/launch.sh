@@ -1,5 +1,5 @@
 # What every launcher in bin/ shares: where pgbaton is, which Java runs it, and with which options.
-# Sourced by sh; `program` and `home` are set by the launcher.
+# Sourced by sh; `program` and `home` are set by the launcher. The guard reads it too: hence the backquotes.
 
 refuse() {
     printf '%s: %s\n' "$program" "$1" >&2
@@ -20,7 +20,7 @@ java_release() {
 }
 
 is_java_25() {
-    found_release=$(java_release "$1") && [ "${found_release:-0}" -ge 25 ]
+    found_release=`java_release "$1"` && [ "${found_release:-0}" -ge 25 ]
 }
 
 find_java() {
@@ -28,8 +28,8 @@ find_java() {
         java_home=$JAVA_HOME
         return
     fi
-    if on_path=$(command -v java); then
-        on_path=$(readlink -f "$on_path")
+    if on_path=`command -v java`; then
+        on_path=`readlink -f "$on_path"`
         java_home=${on_path%/bin/java}
         if is_java_25 "$java_home"; then
             return

@@ -1,0 +1,58 @@
+package io.pgbaton.agent.guard;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// The guard lives by signals, and none may end it: in bash 5.2 one does that comes while `$(…)` is parsed.
+class GuardShellTest {
+
+    private static final Path SOURCES = Path.of("..", "distribution", "src");
+    /// Arithmetic is not parsed in that way.
+    private static final Pattern SUBSTITUTION = Pattern.compile("\\$\\((?!\\()");
+
+    @ParameterizedTest
+    @ValueSource(strings = {"dash", "bash"})
+    @Timeout(300)
+    void everyLineIsLoggedInAHailOfSignals(String shell) throws IOException, InterruptedException {
+        String script = """
+                . "$1/sh/guard-proc.sh"
+                trap : URG
+                (while kill -URG $$; do turns=0; while [ $turns -lt 20 ]; do turns=$((turns + 1)); done; done) >/dev/null 2>&1 &
+                lines=0
+                while [ $lines -lt 300 ]; do
+                    lines=$((lines + 1))
+                    log INFO "line $lines"
+                done
+                kill $!
+                """;
+        Process process = new ProcessBuilder(shell, "-c", script, "guard", SOURCES.toString())
+                .redirectErrorStream(true)
+                .start();
+
+        assertThat(process.inputReader().lines()).hasSize(300).allMatch(line -> line.contains("INFO guard: line "));
+        assertThat(process.waitFor()).isZero();
+    }
+
+    @Test
+    void allThatTheGuardReadsHasBackquotes() throws IOException {
+        List<Path> read;
+        try (Stream<Path> files = Files.walk(SOURCES)) {
+            read = files.filter(file -> file.getFileName().toString().matches("pgbaton-guard|guard-.*|launch.sh"))
+                    .toList();
+        }
+        assertThat(read).hasSizeGreaterThan(5);
+        for (Path file : read) {
+            assertThat(Files.readAllLines(file)).as(file.toString()).noneMatch(SUBSTITUTION.asPredicate());
+        }
+    }
+}
