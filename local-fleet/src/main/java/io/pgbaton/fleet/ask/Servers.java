@@ -18,7 +18,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
-import java.util.concurrent.atomic.AtomicReference;
 
 /// The PostgreSQL servers themselves, asked over SQL: what a program of the fleet says about them is never taken
 /// for proof.
@@ -75,12 +74,8 @@ public final class Servers {
 
     /// The same of a cluster that cannot be without one here: a busy machine may miss a look or two.
     public NodePlan requirePrimary(ClusterPlan cluster) {
-        AtomicReference<Optional<NodePlan>> found = new AtomicReference<>(Optional.empty());
-        Deadline.in(PRIMARY_PATIENCE).await(() -> {
-            found.set(primaryOf(cluster));
-            return found.get().isPresent();
-        });
-        return found.get()
+        return Deadline.in(PRIMARY_PATIENCE)
+                .awaitFound(() -> primaryOf(cluster))
                 .orElseThrow(() -> new FleetException("cluster " + cluster.name() + " has no primary, not within "
                         + PRIMARY_PATIENCE.toSeconds() + " s"));
     }

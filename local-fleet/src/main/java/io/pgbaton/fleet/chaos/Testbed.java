@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /// Where a scenario is played: the fleet, its hosts, and a client that writes all the time.
@@ -163,8 +164,17 @@ public final class Testbed {
 
     public void await(String what, BooleanSupplier condition) {
         if (!Deadline.in(PATIENCE).await(condition)) {
-            throw new FleetException("not within " + PATIENCE.toSeconds() + " s: " + what);
+            throw late(what);
         }
+    }
+
+    /// What `look` finds first.
+    private <T> T awaitFound(String what, Supplier<Optional<T>> look) {
+        return Deadline.in(PATIENCE).awaitFound(look).orElseThrow(() -> late(what));
+    }
+
+    private static FleetException late(String what) {
+        return new FleetException("not within " + PATIENCE.toSeconds() + " s: " + what);
     }
 
     /// Puts something into the outcome that a person should read there.
@@ -192,10 +202,7 @@ public final class Testbed {
 
     /// Waits for the node that accepts writes now.
     public NodePlan currentPrimary() {
-        await("a primary", () -> fleet().servers().primaryOf(cluster()).isPresent());
-        return fleet().servers()
-                .primaryOf(cluster())
-                .orElseThrow(() -> new FleetException("the primary is gone again"));
+        return awaitFound("a primary", () -> fleet().servers().primaryOf(cluster()));
     }
 
     /// Waits until another node than `old` takes the client's rows. No server is asked before: a login costs the
@@ -204,7 +211,7 @@ public final class Testbed {
         await(
                 "acknowledged writes on another server than " + old.name(),
                 () -> writtenInsteadOf(old).isPresent());
-        return successorOf(old).orElseThrow(() -> new FleetException("the new primary is gone again"));
+        return awaitFound("another primary than " + old.name(), () -> successorOf(old));
     }
 
     private Optional<NodePlan> writtenInsteadOf(NodePlan old) {

@@ -65,7 +65,7 @@ public final class DemoFailures {
         FailureRecorder recorder = begin();
         Host host = recorder.host(old);
         host.startServerByHand();
-        recorder.note(old.name(), "pg_ctl start, by hand: " + refusedWrite(old));
+        recorder.note(old.name(), "pg_ctl start, by hand: " + refusedWrite(recorder, old));
         long agentStarted = recorder.millis();
         host.start();
         recorder.note(old.name(), "its agent is started");
@@ -112,10 +112,10 @@ public final class DemoFailures {
     }
 
     /// Tries to write where nobody may, and answers how the server refuses.
-    private String refusedWrite(NodePlan node) {
-        ServerSnapshot look = fleet.servers()
-                .look(node)
-                .orElseThrow(() -> new FleetException(node.label() + " does not answer after pg_ctl start"));
+    private String refusedWrite(FailureRecorder recorder, NodePlan node) {
+        ServerSnapshot look = recorder.awaitFound(
+                "an answer of " + node.label() + " after pg_ctl start",
+                () -> fleet.servers().look(node));
         if (look.isPrimary()) {
             throw new FleetException(node.label() + " came up WRITABLE after a start by hand");
         }

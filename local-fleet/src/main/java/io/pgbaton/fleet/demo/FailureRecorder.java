@@ -21,6 +21,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /// One failure, from the blow until the cluster is as whole as it can be: what was seen meanwhile, on the servers
 /// and by the client, with what pgbaton's own events say.
@@ -68,8 +69,17 @@ public final class FailureRecorder {
 
     public void await(String what, BooleanSupplier condition) {
         if (!Deadline.in(PATIENCE).await(condition)) {
-            throw new FleetException("not within " + PATIENCE.toSeconds() + " s: " + what);
+            throw late(what);
         }
+    }
+
+    /// What `look` finds first.
+    public <T> T awaitFound(String what, Supplier<Optional<T>> look) {
+        return Deadline.in(PATIENCE).awaitFound(look).orElseThrow(() -> late(what));
+    }
+
+    private static FleetException late(String what) {
+        return new FleetException("not within " + PATIENCE.toSeconds() + " s: " + what);
     }
 
     /// Waits for another primary than `old`. No server is asked before the client has written there: a login costs the
@@ -81,10 +91,7 @@ public final class FailureRecorder {
                     && log.getLast().atNanos() > beganNanos
                     && !log.getLast().node().equals(old.name());
         });
-        await(
-                "another primary of " + cluster.name() + " than " + old.name(),
-                () -> successorOf(old).isPresent());
-        return successorOf(old).orElseThrow(() -> new FleetException("the new primary is gone again"));
+        return awaitFound("another primary of " + cluster.name() + " than " + old.name(), () -> successorOf(old));
     }
 
     private Optional<NodePlan> successorOf(NodePlan old) {

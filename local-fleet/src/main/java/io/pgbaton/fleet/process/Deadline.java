@@ -2,8 +2,11 @@ package io.pgbaton.fleet.process;
 
 import io.pgbaton.fleet.FleetException;
 import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /// An end for every wait, on the monotonic clock.
 public final class Deadline {
@@ -30,8 +33,15 @@ public final class Deadline {
 
     /// Whether `condition` came true before the deadline.
     public boolean await(BooleanSupplier condition) {
+        return awaitWhile(() -> true, condition);
+    }
+
+    /// Whether `condition` came true before the deadline, and before there was no more `hope`. Once is enough: on a
+    /// busy
+    /// machine a second look may fail.
+    public boolean awaitWhile(BooleanSupplier hope, BooleanSupplier condition) {
         while (!condition.getAsBoolean()) {
-            if (passed()) {
+            if (passed() || !hope.getAsBoolean()) {
                 return false;
             }
             LockSupport.parkNanos(POLL.toNanos());
@@ -41,5 +51,15 @@ public final class Deadline {
             }
         }
         return true;
+    }
+
+    /// What `look` finds first before the deadline.
+    public <T> Optional<T> awaitFound(Supplier<Optional<T>> look) {
+        AtomicReference<Optional<T>> found = new AtomicReference<>(Optional.empty());
+        await(() -> {
+            found.set(look.get());
+            return found.get().isPresent();
+        });
+        return found.get();
     }
 }

@@ -136,9 +136,7 @@ final class StartupWatch {
 
     private void await(NodePlan node, String what, BooleanSupplier condition) {
         Path log = fleet.folder().agentLog(node);
-        boolean came = Deadline.in(CLUSTER_PATIENCE)
-                .await(() -> condition.getAsBoolean() || !fleet.host(node).guardRuns());
-        if (!came || !condition.getAsBoolean()) {
+        if (!Deadline.in(CLUSTER_PATIENCE).awaitWhile(fleet.host(node)::guardRuns, condition)) {
             throw new FleetException(node.label() + ": not within " + CLUSTER_PATIENCE.toSeconds() + " s that it "
                     + what + (fleet.host(node).guardRuns() ? "" : " (its agent has ended)") + "; the end of " + log
                     + ":\n" + Folders.lastLinesOf(log, 12));
@@ -146,9 +144,7 @@ final class StartupWatch {
     }
 
     private void up(String name, Path log, BooleanSupplier condition) {
-        Deadline deadline = Deadline.in(PROGRAM_PATIENCE);
-        deadline.await(() -> condition.getAsBoolean() || fleet.process(name).isEmpty());
-        if (!condition.getAsBoolean()) {
+        if (!Deadline.in(PROGRAM_PATIENCE).awaitWhile(() -> fleet.process(name).isPresent(), condition)) {
             throw new FleetException(name
                     + (fleet.process(name).isEmpty()
                             ? " ended while it came up"
