@@ -22,7 +22,8 @@ public final class AgentProducer implements AutoCloseable {
 
     private final BusAddress kafka;
     private final String client;
-    private @Nullable KafkaProducer<byte[], byte[]> producer;
+    private volatile @Nullable KafkaProducer<byte[], byte[]> producer;
+    private boolean closed;
 
     AgentProducer(BusAddress kafka, String client) {
         this.kafka = kafka;
@@ -68,10 +69,22 @@ public final class AgentProducer implements AutoCloseable {
         return acknowledged;
     }
 
-    private synchronized KafkaProducer<byte[], byte[]> open() {
+    /// The port is asked without the lock: an agent that is to end does not wait for a broker that says nothing.
+    private KafkaProducer<byte[], byte[]> open() {
+        KafkaProducer<byte[], byte[]> current = producer;
+        if (current != null) {
+            return current;
+        }
+        BusSettings.requireBroker(kafka);
+        return make();
+    }
+
+    private synchronized KafkaProducer<byte[], byte[]> make() {
+        if (closed) {
+            throw new IllegalStateException("the agent ends");
+        }
         KafkaProducer<byte[], byte[]> current = producer;
         if (current == null) {
-            BusSettings.requireBroker(kafka);
             current = new KafkaProducer<>(BusSettings.producer(kafka, client));
             producer = current;
         }
@@ -87,8 +100,10 @@ public final class AgentProducer implements AutoCloseable {
 
     @Override
     public synchronized void close() {
-        if (producer != null) {
-            producer.close(java.time.Duration.ofSeconds(1));
+        closed = true;
+        KafkaProducer<byte[], byte[]> current = producer;
+        if (current != null) {
+            current.close(java.time.Duration.ofSeconds(1));
         }
     }
 }
