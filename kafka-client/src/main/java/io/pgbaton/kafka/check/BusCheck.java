@@ -107,6 +107,10 @@ public final class BusCheck {
         if (bus.security().isEncrypted() && !speaksTls(open.get())) {
             return Optional.of("the port does not speak TLS, for which " + prefix + "security.protocol asks");
         }
+        if (!bus.security().isEncrypted() && speaksTls(open.get())) {
+            // it has closed the connection without an alert
+            return Optional.of(PlainPortCheck.asksForTls(prefix));
+        }
         return Optional.empty();
     }
 

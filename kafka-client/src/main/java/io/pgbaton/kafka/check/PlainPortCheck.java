@@ -40,8 +40,12 @@ public final class PlainPortCheck {
         return firstLength(bus)
                 .filter(length -> length < 0 || length > MOST_BYTES)
                 .map(length -> length >>> 24 == TLS_ALERT
-                        ? "the port asks for TLS: set " + prefix + "security.protocol to SSL or SASL_SSL"
+                        ? asksForTls(prefix)
                         : "what answers at this port is no Kafka broker");
+    }
+
+    static String asksForTls(String prefix) {
+        return "the port asks for TLS: set " + prefix + "security.protocol to SSL or SASL_SSL";
     }
 
     /// All at once: one that stands still must not keep a restarted agent from its lease.
