@@ -50,7 +50,7 @@ public class AuditTrail {
 
     AuditTrail(
             ServiceCredentials credentials,
-            @ConfigProperty(name = "pgbaton.bus", defaultValue = "127.0.0.1:9092") String servers) {
+            @ConfigProperty(name = "pgbaton.bus", defaultValue = ServiceCredentials.DEFAULT_BUS) String servers) {
         this.bus = credentials.bus(servers);
     }
 

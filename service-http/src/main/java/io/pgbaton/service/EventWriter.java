@@ -41,7 +41,7 @@ public class EventWriter implements AutoCloseable {
     @Inject
     EventWriter(
             ServiceCredentials credentials,
-            @ConfigProperty(name = "pgbaton.bus", defaultValue = "127.0.0.1:9092") String servers) {
+            @ConfigProperty(name = "pgbaton.bus", defaultValue = ServiceCredentials.DEFAULT_BUS) String servers) {
         this(credentials.bus(servers));
     }
 

@@ -20,6 +20,9 @@ import java.util.Optional;
 @ApplicationScoped
 public class ServiceCredentials {
 
+    /// Where Kafka is looked for without `pgbaton.bus`.
+    public static final String DEFAULT_BUS = "127.0.0.1:9092";
+
     private static final String KAFKA = "pgbaton.kafka";
 
     private final Optional<LiveCredentials> credentials;
@@ -54,7 +57,7 @@ public class ServiceCredentials {
             throw new ConfigurationException(e.getMessage());
         }
         // here, since no client of Kafka is made without this
-        String servers = all.getOptionalValue("pgbaton.bus", String.class).orElse("127.0.0.1:9092");
+        String servers = all.getOptionalValue("pgbaton.bus", String.class).orElse(DEFAULT_BUS);
         PlainPortCheck.problem(new BusAddress(servers, security), KAFKA + ".").ifPresent(why -> {
             throw new ConfigurationException("pgbaton.bus: Kafka at " + servers + ": " + why);
         });

@@ -2,6 +2,7 @@ package io.pgbaton.failover.http;
 
 import io.pgbaton.failover.decide.state.FailoverRules;
 import io.pgbaton.failover.decide.state.SynchronousRules;
+import io.pgbaton.service.ServiceCredentials;
 import io.smallrye.config.ConfigMapping;
 import io.smallrye.config.WithDefault;
 import io.smallrye.config.WithName;
@@ -15,7 +16,7 @@ import java.util.Optional;
 interface FailoverConfig {
 
     /// Kafka's bootstrap servers.
-    @WithDefault("127.0.0.1:9092")
+    @WithDefault(ServiceCredentials.DEFAULT_BUS)
     String bus();
 
     /// Kafka's own settings: `security.protocol`, `sasl.*` and `ssl.*`.

@@ -26,7 +26,7 @@ public class SafetyWarnings {
     SafetyWarnings(
             ListeningCheck listening,
             ServiceCredentials credentials,
-            @ConfigProperty(name = "pgbaton.bus", defaultValue = "127.0.0.1:9092") String servers) {
+            @ConfigProperty(name = "pgbaton.bus", defaultValue = ServiceCredentials.DEFAULT_BUS) String servers) {
         this.lines = Stream.concat(
                         listening.warnings().stream(), credentials.bus(servers).warning("pgbaton.kafka.").stream())
                 .toList();
