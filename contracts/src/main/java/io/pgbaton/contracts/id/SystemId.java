@@ -9,9 +9,19 @@ public record SystemId(@JsonValue String decimal) {
 
     @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
     public SystemId {
-        if (decimal.isEmpty() || !decimal.chars().allMatch(c -> c >= '0' && c <= '9')) {
+        if (!isDecimal(decimal)) {
             throw new IllegalArgumentException("\"" + decimal + "\" is not a database system identifier");
         }
+    }
+
+    /// Without a stream: it is in every heartbeat.
+    private static boolean isDecimal(String text) {
+        for (int at = 0; at < text.length(); at++) {
+            if (text.charAt(at) < '0' || text.charAt(at) > '9') {
+                return false;
+            }
+        }
+        return !text.isEmpty();
     }
 
     @Override

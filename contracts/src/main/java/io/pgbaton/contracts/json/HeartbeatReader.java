@@ -12,16 +12,50 @@ import io.pgbaton.contracts.report.Role;
 import io.pgbaton.contracts.report.ServerState;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// Heartbeats, which are nearly all that travels on the bus, in a small part of the time that [JsonCodec] takes
-/// in general. Reads them as agents write them ([PlainJson]); anything else in the least is left to the codec,
-/// which also says what is wrong.
+/// in general. Reads them as agents of this version write them ([PlainJson]); anything else in the least is
+/// left to the codec, which also says what is wrong.
 final class HeartbeatReader {
 
     private static final byte[] BEGINNING = "{\"type\":\"heartbeat\"".getBytes(StandardCharsets.US_ASCII);
+    private static final byte[] CLUSTER = PlainJson.name("cluster");
+    private static final byte[] NODE = PlainJson.name("node");
+    private static final byte[] BEAT = PlainJson.name("beat");
+    private static final byte[] STANDING = PlainJson.name("standing");
+    private static final byte[] SERVER = PlainJson.name("server");
+    private static final byte[] SIGHT = PlainJson.name("sight");
+    private static final byte[] BOOT = PlainJson.name("boot");
+    private static final byte[] SEQUENCE = PlainJson.name("sequence");
+    private static final byte[] INTERVAL_MILLIS = PlainJson.name("intervalMillis");
+    private static final byte[] TERM = PlainJson.name("term");
+    private static final byte[] PROMISED = PlainJson.name("promised");
+    private static final byte[] FENCED = PlainJson.name("fenced");
+    private static final byte[] VIEW = PlainJson.name("view");
+    private static final byte[] STATE = PlainJson.name("state");
+    private static final byte[] ROLE = PlainJson.name("role");
+    private static final byte[] SYSTEM_ID = PlainJson.name("systemId");
+    private static final byte[] WAL = PlainJson.name("wal");
+    private static final byte[] REPLICATION = PlainJson.name("replication");
+    private static final byte[] COPYING = PlainJson.name("copying");
+    private static final byte[] TIMELINE = PlainJson.name("timeline");
+    private static final byte[] WRITTEN = PlainJson.name("written");
+    private static final byte[] FLUSHED = PlainJson.name("flushed");
+    private static final byte[] RECEIVED = PlainJson.name("received");
+    private static final byte[] REPLAYED = PlainJson.name("replayed");
+    private static final byte[] UPSTREAM = PlainJson.name("upstream");
+    private static final byte[] RECEIVER = PlainJson.name("receiver");
+    private static final byte[] LAG_BYTES = PlainJson.name("lagBytes");
+    private static final byte[] LAG_MILLIS = PlainJson.name("lagMillis");
+    private static final byte[] ATTACHED = PlainJson.name("attached");
+    private static final byte[] REPLAY_BLOCKED_BY = PlainJson.name("replayBlockedBy");
+    private static final byte[] COPIED_BYTES = PlainJson.name("copiedBytes");
+    private static final byte[] TOTAL_BYTES = PlainJson.name("totalBytes");
+    private static final byte[] BYTES_PER_SECOND = PlainJson.name("bytesPerSecond");
+    private static final byte[] PRIMARY = PlainJson.name("primary");
+    private static final byte[] ANSWERED_MILLIS_AGO = PlainJson.name("answeredMillisAgo");
 
     private final PlainJson json;
     /// A standby that is well has received, flushed and replayed the same: then it is one object for whoever keeps it.
@@ -45,149 +79,80 @@ final class HeartbeatReader {
     }
 
     private Heartbeat heartbeat() {
-        ClusterId cluster = null;
-        NodeId node = null;
-        Heartbeat.Beat beat = null;
-        Heartbeat.Standing standing = null;
-        Heartbeat.Server server = null;
-        Heartbeat.Sight sight = null;
-        for (String field = json.nextField(); field != null; field = json.nextField()) {
-            switch (field) {
-                case "cluster" -> cluster = new ClusterId(json.text());
-                case "node" -> node = node();
-                case "beat" -> beat = beat();
-                case "standing" -> standing = standing();
-                case "server" -> server = server();
-                case "sight" -> sight = sight();
-                default -> json.skip();
-            }
-        }
-        return new Heartbeat(there(cluster), there(node), there(beat), there(standing), there(server), sight);
+        return json.close(new Heartbeat(
+                new ClusterId(json.field(CLUSTER).text()),
+                node(json.field(NODE)),
+                beat(),
+                standing(),
+                server(),
+                json.has(SIGHT) ? sight() : null));
     }
 
     private Heartbeat.Beat beat() {
-        String boot = null;
-        Long sequence = null;
-        Long interval = null;
-        for (String field = json.firstField(); field != null; field = json.nextField()) {
-            switch (field) {
-                case "boot" -> boot = json.text();
-                case "sequence" -> sequence = json.number();
-                case "intervalMillis" -> interval = json.number();
-                default -> json.skip();
-            }
-        }
-        return new Heartbeat.Beat(there(boot), there(sequence), there(interval));
+        json.field(BEAT).open();
+        return json.close(new Heartbeat.Beat(
+                json.field(BOOT).text(),
+                json.field(SEQUENCE).number(),
+                json.field(INTERVAL_MILLIS).number()));
     }
 
     private Heartbeat.Standing standing() {
-        Term term = null;
-        Term promised = null;
-        Term fenced = null;
-        Long view = null;
-        for (String field = json.firstField(); field != null; field = json.nextField()) {
-            switch (field) {
-                case "term" -> term = new Term(json.number());
-                case "promised" -> promised = new Term(json.number());
-                case "fenced" -> fenced = new Term(json.number());
-                case "view" -> view = json.number();
-                default -> json.skip();
-            }
-        }
-        return new Heartbeat.Standing(there(term), there(promised), there(fenced), there(view));
+        json.field(STANDING).open();
+        return json.close(new Heartbeat.Standing(
+                new Term(json.field(TERM).number()),
+                new Term(json.field(PROMISED).number()),
+                new Term(json.field(FENCED).number()),
+                json.field(VIEW).number()));
     }
 
     private Heartbeat.Server server() {
-        ServerState state = null;
-        Role role = null;
-        SystemId system = null;
-        Heartbeat.Wal wal = null;
-        Heartbeat.Replication replication = null;
-        Copying copying = null;
-        for (String field = json.firstField(); field != null; field = json.nextField()) {
-            switch (field) {
-                case "state" -> state = ServerState.valueOf(json.word());
-                case "role" -> role = Role.valueOf(json.word());
-                case "systemId" -> system = new SystemId(json.text());
-                case "wal" -> wal = wal();
-                case "replication" -> replication = replication();
-                case "copying" -> copying = copying();
-                default -> json.skip();
-            }
-        }
-        return new Heartbeat.Server(there(state), role, system, wal, replication, copying);
+        json.field(SERVER).open();
+        return json.close(new Heartbeat.Server(
+                ServerState.valueOf(json.field(STATE).word()),
+                json.has(ROLE) ? Role.valueOf(json.word()) : null,
+                json.has(SYSTEM_ID) ? new SystemId(json.text()) : null,
+                json.has(WAL) ? wal() : null,
+                json.has(REPLICATION) ? replication() : null,
+                json.has(COPYING) ? copying() : null));
     }
 
     private Heartbeat.Wal wal() {
-        Timeline timeline = null;
-        Lsn written = null;
-        Lsn flushed = null;
-        Lsn received = null;
-        Lsn replayed = null;
-        for (String field = json.firstField(); field != null; field = json.nextField()) {
-            switch (field) {
-                case "timeline" -> timeline = new Timeline(json.number());
-                case "written" -> written = position();
-                case "flushed" -> flushed = position();
-                case "received" -> received = position();
-                case "replayed" -> replayed = position();
-                default -> json.skip();
-            }
-        }
-        return new Heartbeat.Wal(there(timeline), written, flushed, received, replayed);
+        json.open();
+        return json.close(new Heartbeat.Wal(
+                new Timeline(json.field(TIMELINE).number()),
+                json.has(WRITTEN) ? position() : null,
+                json.has(FLUSHED) ? position() : null,
+                json.has(RECEIVED) ? position() : null,
+                json.has(REPLAYED) ? position() : null));
     }
 
     private Heartbeat.Replication replication() {
-        NodeId upstream = null;
-        String receiver = null;
-        Long lagBytes = null;
-        Long lagMillis = null;
-        List<String> attached = List.of();
-        String blocked = null;
-        for (String field = json.firstField(); field != null; field = json.nextField()) {
-            switch (field) {
-                case "upstream" -> upstream = node();
-                case "receiver" -> receiver = json.word();
-                case "lagBytes" -> lagBytes = json.number();
-                case "lagMillis" -> lagMillis = json.number();
-                case "attached" -> attached = json.texts();
-                case "replayBlockedBy" -> blocked = json.text();
-                default -> json.skip();
-            }
-        }
-        return new Heartbeat.Replication(upstream, receiver, lagBytes, lagMillis, attached, blocked);
+        json.open();
+        return json.close(new Heartbeat.Replication(
+                json.has(UPSTREAM) ? node(json) : null,
+                json.has(RECEIVER) ? json.word() : null,
+                json.has(LAG_BYTES) ? json.number() : null,
+                json.has(LAG_MILLIS) ? json.number() : null,
+                json.has(ATTACHED) ? json.texts() : List.of(),
+                json.has(REPLAY_BLOCKED_BY) ? json.text() : null));
     }
 
     private Copying copying() {
-        Long copied = null;
-        Long total = null;
-        Long rate = null;
-        for (String field = json.firstField(); field != null; field = json.nextField()) {
-            switch (field) {
-                case "copiedBytes" -> copied = json.number();
-                case "totalBytes" -> total = json.number();
-                case "bytesPerSecond" -> rate = json.number();
-                default -> json.skip();
-            }
-        }
-        return new Copying(there(copied), there(total), there(rate));
+        json.open();
+        return json.close(new Copying(
+                json.field(COPIED_BYTES).number(),
+                json.field(TOTAL_BYTES).number(),
+                json.field(BYTES_PER_SECOND).number()));
     }
 
     private Heartbeat.Sight sight() {
-        NodeId primary = null;
-        Long answered = null;
-        for (String field = json.firstField(); field != null; field = json.nextField()) {
-            switch (field) {
-                case "primary" -> primary = node();
-                case "answeredMillisAgo" -> answered = json.number();
-                default -> json.skip();
-            }
-        }
-        return new Heartbeat.Sight(there(primary), answered);
+        json.open();
+        return json.close(
+                new Heartbeat.Sight(node(json.field(PRIMARY)), json.has(ANSWERED_MILLIS_AGO) ? json.number() : null));
     }
 
-    private NodeId node() {
-        return new NodeId(Math.toIntExact(json.number()));
+    private static NodeId node(PlainJson value) {
+        return new NodeId(Math.toIntExact(value.number()));
     }
 
     /// As [Lsn#parse] reads it.
@@ -201,9 +166,5 @@ final class HeartbeatReader {
             position = known;
         }
         return known;
-    }
-
-    private static <T> T there(@Nullable T value) {
-        return Objects.requireNonNull(value, "a field is missing");
     }
 }

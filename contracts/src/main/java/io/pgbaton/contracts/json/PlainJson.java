@@ -8,11 +8,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Steps through JSON as our own programs write it nearly always: without white space, escapes or letters
-/// beyond ASCII. It makes no objects but what it is asked for. Anything else in the least is a
+/// beyond ASCII, the fields in their order. It makes no objects but what it is asked for. Anything else in the least is
+/// a
 /// `RuntimeException`: whoever reads leaves such a record to the codec.
 final class PlainJson {
 
-    private static final int DEEPEST = 20;
     private static final int MOST_DIGITS = 18;
     private static final int MOST_HEXADECIMAL = 8;
     private static final byte DELETE = 0x7f;
@@ -39,32 +39,40 @@ final class PlainJson {
         return at == json.length;
     }
 
-    /// The first name in an object; null when there is none.
-    @Nullable
-    String firstField() {
-        expect('{');
-        return json[at] == '}' ? end() : name();
+    /// The name of a field, as it is written before its value.
+    static byte[] name(String field) {
+        return ('"' + field + "\":").getBytes(StandardCharsets.US_ASCII);
     }
 
-    /// The next one; null at the end of the object.
-    @Nullable
-    String nextField() {
-        if (json[at] == '}') {
-            return end();
+    /// Whether the field with this [#name] comes next; then its value does.
+    boolean has(byte[] name) {
+        boolean first = json[at - 1] == '{';
+        int from = first ? at : at + 1;
+        int to = from + name.length;
+        if (to > json.length || !(first || json[at] == ',') || !Arrays.equals(json, from, to, name, 0, name.length)) {
+            return false;
         }
-        expect(',');
-        return name();
+        at = to;
+        return true;
     }
 
-    private @Nullable String end() {
-        at++;
-        return null;
+    /// Goes to the value of a field that has to come next.
+    PlainJson field(byte[] name) {
+        if (!has(name)) {
+            throw unusual();
+        }
+        return this;
     }
 
-    private String name() {
-        String name = word();
-        expect(':');
-        return name;
+    /// Goes into an object.
+    void open() {
+        expect('{');
+    }
+
+    /// Leaves the object of which `whole` was made.
+    <T> T close(T whole) {
+        expect('}');
+        return whole;
     }
 
     void expect(char letter) {
@@ -162,48 +170,6 @@ final class PlainJson {
             throw unusual();
         }
         return value;
-    }
-
-    /// Passes whatever value comes.
-    void skip() {
-        skip(0);
-    }
-
-    private void skip(int depth) {
-        if (depth > DEEPEST) {
-            throw unusual();
-        }
-        switch (json[at]) {
-            case '"' -> text();
-            case '{' -> {
-                for (String field = firstField(); field != null; field = nextField()) {
-                    skip(depth + 1);
-                }
-            }
-            case '[' -> skipArray(depth + 1);
-            case 't' -> skip("true");
-            case 'f' -> skip("false");
-            default -> number();
-        }
-    }
-
-    private void skipArray(int depth) {
-        at++;
-        if (json[at] == ']') {
-            at++;
-            return;
-        }
-        do {
-            skip(depth);
-        } while (json[at++] == ',');
-        at--;
-        expect(']');
-    }
-
-    private void skip(String literal) {
-        for (int letter = 0; letter < literal.length(); letter++) {
-            expect(literal.charAt(letter));
-        }
     }
 
     private static IllegalArgumentException unusual() {
