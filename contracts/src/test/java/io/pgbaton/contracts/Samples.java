@@ -92,7 +92,7 @@ final class Samples {
                         N1,
                         new Heartbeat.Beat("b", 2, 500),
                         new Heartbeat.Standing(TERM, TERM, Term.NONE, 12),
-                        new Heartbeat.Server(ServerState.RUNNING, Role.PRIMARY, null, null, null, null)),
+                        new Heartbeat.Server(ServerState.RUNNING, Role.PRIMARY, null, null, null, null, 1_500L)),
                 new Heartbeat(
                         ORDERS,
                         N2,
@@ -104,7 +104,8 @@ final class Samples {
                                 null,
                                 null,
                                 null,
-                                new Copying(1L << 30, 1L << 41, 104_857_600))),
+                                new Copying(1L << 30, 1L << 41, 104_857_600),
+                                null)),
                 new Heartbeat(
                         ORDERS,
                         N3,

@@ -49,7 +49,6 @@ import io.pgbaton.agent.warmup.FailoverWarmUp;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.json.JsonCodec;
-import io.pgbaton.contracts.report.Copying;
 import io.pgbaton.contracts.report.NodeDescribed;
 import io.pgbaton.contracts.report.Readiness;
 import io.pgbaton.kafka.SignedRecords;
@@ -292,8 +291,8 @@ final class Agent implements AutoCloseable {
         }
 
         @Override
-        public @Nullable Copying copying() {
-            return observer.copying();
+        public Optional<Observer> observer() {
+            return Optional.of(observer);
         }
     }
 }

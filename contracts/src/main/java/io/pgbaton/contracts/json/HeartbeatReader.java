@@ -40,6 +40,7 @@ final class HeartbeatReader {
     private static final byte[] WAL = PlainJson.name("wal");
     private static final byte[] REPLICATION = PlainJson.name("replication");
     private static final byte[] COPYING = PlainJson.name("copying");
+    private static final byte[] UNANSWERED_MILLIS = PlainJson.name("unansweredMillis");
     private static final byte[] TIMELINE = PlainJson.name("timeline");
     private static final byte[] WRITTEN = PlainJson.name("written");
     private static final byte[] FLUSHED = PlainJson.name("flushed");
@@ -113,7 +114,8 @@ final class HeartbeatReader {
                 json.has(SYSTEM_ID) ? new SystemId(json.text()) : null,
                 json.has(WAL) ? wal() : null,
                 json.has(REPLICATION) ? replication() : null,
-                json.has(COPYING) ? copying() : null));
+                json.has(COPYING) ? copying() : null,
+                json.has(UNANSWERED_MILLIS) ? json.number() : null));
     }
 
     private Heartbeat.Wal wal() {

@@ -45,7 +45,8 @@ public record Heartbeat(
 
     /// `role` and `replication` are null while no server answers; `wal` is then what a server that is down said last to
     /// this run of the agent, null when that is unknown; `systemId` is null without a data directory.
-    /// `copying` is null unless another server is being copied into it.
+    /// `copying` is null unless another server is being copied into it. `unansweredMillis` is for how long the
+    /// agent has waited for its server's answer, null below a second: all else is older than that.
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
     public record Server(
             ServerState state,
@@ -53,7 +54,8 @@ public record Heartbeat(
             @Nullable SystemId systemId,
             @Nullable Wal wal,
             @Nullable Replication replication,
-            @Nullable Copying copying) {
+            @Nullable Copying copying,
+            @Nullable Long unansweredMillis) {
 
         @JsonCreator
         public Server {}
@@ -64,7 +66,7 @@ public record Heartbeat(
                 @Nullable SystemId systemId,
                 @Nullable Wal wal,
                 @Nullable Replication replication) {
-            this(state, role, systemId, wal, replication, null);
+            this(state, role, systemId, wal, replication, null, null);
         }
     }
 

@@ -34,7 +34,8 @@ class HeartbeatReaderTest {
                     new SystemId("7301234567890123456"),
                     new Heartbeat.Wal(new Timeline(3), new Lsn(4), new Lsn(3), new Lsn(1L << 40), new Lsn(1)),
                     new Heartbeat.Replication(new NodeId(1), "streaming", 56L, 12L, List.of("n3:streaming"), "a lock"),
-                    new Copying(1, 2, 3)),
+                    new Copying(1, 2, 3),
+                    1_500L),
             new Heartbeat.Sight(new NodeId(1), 210L));
 
     private static Heartbeat heartbeat(Heartbeat.Server server, Heartbeat.@Nullable Sight sight) {

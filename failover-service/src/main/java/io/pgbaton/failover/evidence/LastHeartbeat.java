@@ -12,6 +12,9 @@ import org.jspecify.annotations.Nullable;
 public record LastHeartbeat(
         Heartbeat heartbeat, MonotonicTime at, Condition condition, MonotonicTime since, Heartbeat.@Nullable Wal wal) {
 
+    /// No `hang_timeout` is nearly as long; a number beyond must not overflow.
+    private static final long LONGEST_WAIT_MILLIS = 3_600_000;
+
     static LastHeartbeat first(Heartbeat heartbeat, MonotonicTime now) {
         return new LastHeartbeat(
                 heartbeat, now, Condition.of(heartbeat), now, heartbeat.server().wal());
@@ -37,6 +40,12 @@ public record LastHeartbeat(
     /// For how long the node has been in this condition, as far as was heard.
     public Duration lasted(MonotonicTime now) {
         return now.since(since);
+    }
+
+    /// Up to when its server is known to have been as it says: an agent speaks on while it waits for an answer.
+    public MonotonicTime answeredAt() {
+        Long waited = heartbeat.server().unansweredMillis();
+        return waited == null ? at : at.plus(Duration.ofMillis(-Math.clamp(waited, 0, LONGEST_WAIT_MILLIS)));
     }
 
     public Optional<NodeId> upstream() {

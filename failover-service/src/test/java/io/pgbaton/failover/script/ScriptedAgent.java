@@ -74,6 +74,7 @@ public final class ScriptedAgent {
     public boolean unasked;
 
     public String boot = "boot-1";
+    private @Nullable MonotonicTime askedSince;
     /// How much of the decision log it has read.
     int readTo;
 
@@ -157,7 +158,22 @@ public final class ScriptedAgent {
                 new Heartbeat.Beat(boot, ++sequence, 500),
                 new Heartbeat.Standing(term, promised, fenced, view.version()),
                 new Heartbeat.Server(
-                        state, answers ? role : null, state == ServerState.NO_DATA ? null : system, wal, replication));
+                        state,
+                        answers ? role : null,
+                        state == ServerState.NO_DATA ? null : system,
+                        wal,
+                        replication,
+                        null,
+                        unansweredMillis()));
+    }
+
+    /// Its server stands still from now on, and does not count as hung yet.
+    public void loseAnswers() {
+        askedSince = now;
+    }
+
+    private @Nullable Long unansweredMillis() {
+        return askedSince == null ? null : now.since(askedSince).toMillis();
     }
 
     public boolean isPrimary() {

@@ -29,7 +29,8 @@ final class KeptParts {
                 kept(next.systemId(), last.systemId()),
                 kept(next.wal(), last.wal()),
                 kept(next.replication(), last.replication()),
-                next.copying());
+                next.copying(),
+                next.unansweredMillis());
     }
 
     private static <T> @Nullable T kept(@Nullable T next, @Nullable T last) {

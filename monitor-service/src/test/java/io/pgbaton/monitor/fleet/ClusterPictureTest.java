@@ -78,7 +78,7 @@ class ClusterPictureTest {
                 rebuilding.node(),
                 rebuilding.beat(),
                 rebuilding.standing(),
-                new Heartbeat.Server(ServerState.REBUILDING, null, null, null, null, new Copying(43, 100, 1)));
+                new Heartbeat.Server(ServerState.REBUILDING, null, null, null, null, new Copying(43, 100, 1), null));
 
         assertThat(StatusText.of(running.with(rebuilding, NOW).at(NOW), N2.id()))
                 .isEqualTo("! rebuilding");

@@ -29,6 +29,8 @@ public final class Observer {
     private volatile boolean rebuilding;
     private volatile @Nullable Copying copying;
     private @Nullable Long silentSince;
+    /// When the first look began that has not been answered yet.
+    private volatile @Nullable Long askedSince;
     private volatile @Nullable WriteProbe writes;
     private volatile StatusProbe.@Nullable TurnedAway refusal;
 
@@ -71,9 +73,22 @@ public final class Observer {
 
     /// The whole look, at most as long as the hang timeout.
     public synchronized Observation look() {
+        if (askedSince == null) {
+            askedSince = System.nanoTime();
+        }
         Observation seen = seen();
         last = seen;
+        // one that turns the agent away has answered, and so has one that commits
+        if (silentSince == null || refusal != null) {
+            askedSince = null;
+        }
         return seen;
+    }
+
+    /// For how long the server has owed an answer. Until it counts as hung, [#last] says what it was before.
+    public Duration unanswered() {
+        Long since = askedSince;
+        return since == null ? Duration.ZERO : Duration.ofNanos(System.nanoTime() - since);
     }
 
     /// The first look of an agent whose lease leaves no time for SQL (V2): a server that its files and processes say

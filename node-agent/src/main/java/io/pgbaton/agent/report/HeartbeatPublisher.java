@@ -4,16 +4,17 @@ import io.pgbaton.agent.concurrent.Pause;
 import io.pgbaton.agent.config.AgentConfig;
 import io.pgbaton.agent.lease.Standing;
 import io.pgbaton.agent.observe.Observation;
+import io.pgbaton.agent.observe.Observer;
 import io.pgbaton.agent.observe.UpstreamNode;
 import io.pgbaton.agent.postgres.status.ServerStatus;
 import io.pgbaton.agent.state.DecisionLogState;
 import io.pgbaton.agent.state.DurableStanding;
-import io.pgbaton.contracts.report.Copying;
 import io.pgbaton.contracts.report.Heartbeat;
 import io.pgbaton.contracts.report.NodeDescribed;
 import io.pgbaton.contracts.report.Readiness;
 import io.pgbaton.contracts.report.ServerState;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +22,9 @@ import org.jspecify.annotations.Nullable;
 public final class HeartbeatPublisher implements Runnable {
 
     private static final Duration DESCRIBE_EVERY = Duration.ofSeconds(10);
+
+    /// A shorter wait for the server is not worth a word.
+    private static final Duration USUAL_ANSWER = Duration.ofSeconds(1);
 
     private final AgentConfig config;
     private final Sources sources;
@@ -63,9 +67,9 @@ public final class HeartbeatPublisher implements Runnable {
             return true;
         }
 
-        /// How far a clone of this node is.
-        default @Nullable Copying copying() {
-            return null;
+        /// Who looks at its server: a witness has none.
+        default Optional<Observer> observer() {
+            return Optional.empty();
         }
     }
 
@@ -153,7 +157,8 @@ public final class HeartbeatPublisher implements Runnable {
                         receiver.lagMillis(),
                         status.attached(),
                         receiver.replayBlockedBy());
-        return new Heartbeat.Server(seen.state(), status.role(), seen.systemId(), status.wal(), replication, null);
+        return new Heartbeat.Server(
+                seen.state(), status.role(), seen.systemId(), status.wal(), replication, null, unansweredMillis());
     }
 
     /// Who decides over a lost primary may never have heard how far it was: the lag of a candidate is measured by
@@ -168,6 +173,18 @@ public final class HeartbeatPublisher implements Runnable {
                 seen.systemId(),
                 alive ? null : lastWal,
                 null,
-                seen.state() == ServerState.REBUILDING ? sources.beside().copying() : null);
+                seen.state() == ServerState.REBUILDING
+                        ? sources.beside().observer().map(Observer::copying).orElse(null)
+                        : null,
+                unansweredMillis());
+    }
+
+    private @Nullable Long unansweredMillis() {
+        return sources.beside()
+                .observer()
+                .map(Observer::unanswered)
+                .filter(waited -> waited.compareTo(USUAL_ANSWER) >= 0)
+                .map(Duration::toMillis)
+                .orElse(null);
     }
 }

@@ -112,6 +112,25 @@ class SafetyTest {
     }
 
     @Test
+    void aPrimaryThatIsNotHungYetIsSaidToOweAnAnswer(KafkaBroker broker) {
+        try (TestCluster cluster = new TestCluster(broker)) {
+            TestNode first = cluster.primary(1, "hang_timeout = 5min", "write_timeout = 5min");
+            first.server.pause();
+            try {
+                cluster.await(
+                        1,
+                        beat -> beat.servesAs(Role.PRIMARY)
+                                && beat.server().unansweredMillis() != null
+                                && beat.server().unansweredMillis() > 2_000);
+            } finally {
+                first.server.resume();
+            }
+            cluster.await(
+                    1, beat -> beat.servesAs(Role.PRIMARY) && beat.server().unansweredMillis() == null);
+        }
+    }
+
+    @Test
     void aPrimaryWhosePostmasterIsStoppedBySignalIsKilledAndReleased(KafkaBroker broker) throws IOException {
         try (TestCluster cluster = new TestCluster(broker)) {
             TestNode first = cluster.primary(1, "hang_timeout = 1s");

@@ -94,12 +94,12 @@ public record Situation(ClusterState state, FailoverRules rules, DecisionTime no
     }
 
     /// Whether this standby has been silent for too long, or has not streamed for `atLeast`. Only the time up to the
-    /// primary's last heartbeat counts: when a primary is lost its standbys lose it at once, and a long lease goes
-    /// on for a while (rule M2).
+    /// primary's last answer counts: standbys lose a primary at once that is gone or hangs, while a long lease or a
+    /// long `hang_timeout` has yet to run out (rule M2).
     public boolean hasLeftPrimary(NodeId node, Duration atLeast) {
         return of(primary())
                 .heard()
-                .map(LastHeartbeat::at)
+                .map(LastHeartbeat::answeredAt)
                 .filter(then -> evidence().silence(node, then).compareTo(rules.standbySilence()) >= 0
                         || of(node).heard()
                                 .filter(heard -> heard.condition() != Condition.STREAMING)

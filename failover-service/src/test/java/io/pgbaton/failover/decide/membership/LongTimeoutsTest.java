@@ -13,9 +13,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Standbys lose their primary at once, the service only when its lease is over. What they say meanwhile is not held
+/// Standbys lose their primary at once, the service only when its lease or its `hang_timeout` is over. What they say
+/// meanwhile is not held
 /// against them, however long that takes (rule M2).
-class LongLeaseTest {
+class LongTimeoutsTest {
 
     private static World withLease(int seconds) {
         World world = World.ofNodes(3, World.RULES.conduct(), Duration.ofSeconds(seconds));
@@ -25,6 +26,10 @@ class LongLeaseTest {
 
     private static void loseHostOfPrimary(World world) {
         world.get(1).silent = true;
+        detachStandbys(world);
+    }
+
+    private static void detachStandbys(World world) {
         for (ScriptedAgent standby : List.of(world.get(2), world.get(3))) {
             standby.upstream = null;
             standby.stubborn = true;
@@ -42,6 +47,21 @@ class LongLeaseTest {
 
         assertThat(world.log.subList(written, world.log.size())).noneMatch(Decision.ViewChanged.class::isInstance);
         world.agents.values().forEach(agent -> agent.stubborn = false);
+        assertThat(world.runUntil(() -> world.isSteady(2), Duration.ofSeconds(6)))
+                .isTrue();
+    }
+
+    @Test
+    void aPrimaryThatHangsIsFailedOverWhenItsAgentGivesUpOnIt() {
+        World world = withLease(3);
+        world.get(1).loseAnswers();
+        detachStandbys(world);
+
+        world.run(Duration.ofMinutes(10));
+
+        assertThat(world.view().members()).allMatch(ClusterView.Member::electable);
+        world.agents.values().forEach(agent -> agent.stubborn = false);
+        world.get(1).crash();
         assertThat(world.runUntil(() -> world.isSteady(2), Duration.ofSeconds(6)))
                 .isTrue();
     }
