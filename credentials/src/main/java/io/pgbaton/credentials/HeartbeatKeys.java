@@ -21,14 +21,11 @@ import javax.crypto.KDF;
 import javax.crypto.spec.HKDFParameterSpec;
 
 /// What heartbeats are signed with: they are too many for certificates. There is a key for each reader of heartbeats,
-/// so
-/// that the monitor can tell genuine ones and make none that the failover service believes. In a service's folder it is
-/// the
-/// key from which those of all nodes follow; in a node's folder stand its own two.
+/// so that the monitor can tell genuine ones and make none that the failover service believes. In a service's folder
+/// it is the key from which those of all nodes follow; in a node's folder stand its own two.
 ///
 /// The file has a line for each, `failover 3f2a…`, in hexadecimal. A second line with the same word counts too, while
-/// keys
-/// are replaced; the first one signs.
+/// keys are replaced; the first one signs.
 ///
 /// @param certificate the serial number, in hexadecimal, of the node's certificate that they were made with:
 ///     when that is revoked, they count no more. Empty in a service's folder

@@ -13,8 +13,7 @@ import javax.net.ssl.X509ExtendedKeyManager;
 import org.jspecify.annotations.Nullable;
 
 /// Shows the newest certificate. TLS asks for its name first, and by that name for the certificate and for the key: so
-/// a
-/// handshake that a renewal falls into still gets two that belong together.
+/// a handshake that a renewal falls into still gets two that belong together.
 final class OwnCertificate extends X509ExtendedKeyManager {
 
     private static final int KEPT = 2;

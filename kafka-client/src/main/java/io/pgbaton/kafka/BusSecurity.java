@@ -13,8 +13,7 @@ import org.apache.kafka.common.config.SslConfigs;
 import org.apache.kafka.common.security.JaasContext;
 
 /// `security.protocol`, `sasl.*` and `ssl.*`, by the names and with the meaning of Kafka's own clients. Nothing else
-/// can
-/// be set from outside: time-outs and acknowledgements are what a lease rests on. What is secret is one of Kafka's
+/// can be set from outside: time-outs and acknowledgements are what a lease rests on. What is secret is one of Kafka's
 /// `Password`s, which show nothing.
 public record BusSecurity(Map<String, Object> settings) {
 

@@ -11,8 +11,7 @@ import org.apache.kafka.common.security.auth.SslEngineFactory;
 import org.jspecify.annotations.Nullable;
 
 /// TLS by [LiveCredentials]: a renewed certificate counts for the next connection, where Kafka's own way to read files
-/// goes
-/// on with the old one until the program ends. Made by Kafka's client.
+/// goes on with the old one until the program ends. Made by Kafka's client.
 public final class LiveSslEngines implements SslEngineFactory {
 
     /// Where a client's settings have the [LiveCredentials].

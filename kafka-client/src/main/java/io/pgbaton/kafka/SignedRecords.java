@@ -19,8 +19,7 @@ import java.time.InstantSource;
 import java.util.List;
 
 /// By what one part signs the records that it writes, and tells which of those it reads count. Every client of Kafka
-/// does
-/// both by itself ([ClientSettings]): no code that writes or reads has to think of it.
+/// does both by itself ([ClientSettings]): no code that writes or reads has to think of it.
 public final class SignedRecords {
 
     private static final int REHEARSALS = 25;

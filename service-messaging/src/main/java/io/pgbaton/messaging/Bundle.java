@@ -8,8 +8,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.common.TopicPartition;
 
 /// What was polled of one partition, as one record. The connector makes several objects of each record that it is
-/// given,
-/// on the event loops that answer HTTP: ten thousand at a time would hold these up.
+/// given, on the event loops that answer HTTP: ten thousand at a time would hold these up.
 final class Bundle extends ConsumerRecord<byte[], byte[]> {
 
     private static final byte[] NOTHING = {};

@@ -35,8 +35,7 @@ import org.eclipse.microprofile.reactive.messaging.spi.Connector;
 /// SmallRye's connector to Kafka for channels that last as long as the service does. A channel begins when its topic is
 /// there, which may be long after the start, and begins anew with a new client when the old one failed, or when who
 /// takes its batches did. `@Incoming` methods get `ConsumerRecords<byte[], byte[]>`, one batch after the other: the
-/// next
-/// one is handed out when the last is acknowledged, and Kafka's client pauses meanwhile and keeps its place.
+/// next one is handed out when the last is acknowledged, and Kafka's client pauses meanwhile and keeps its place.
 ///
 /// Attributes of a channel beside those of `smallrye-kafka`: `from` ([ReadFrom]) where it reads all partitions and
 /// belongs to no group.

@@ -10,8 +10,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
 /// Counts the batches that a consumer hands to the connector, where they wait until somebody takes them, and ties them
-/// up
-/// for it ([Bundle]). Made by Kafka's client; the last of its interceptors, after the one that leaves records out.
+/// up for it ([Bundle]). Made by Kafka's client; the last of its interceptors, after the one that leaves records out.
 public final class PolledBatches implements ConsumerInterceptor<byte[], byte[]> {
 
     /// Where it finds its counter.

@@ -24,8 +24,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// A transcript of one server and its agent: the real [ServerEvents] and [TroubleDetector] are shown, second by second,
-/// what the
-/// commands say that the probes, the disks and the server gave. What `disk …` gives is what [StorageCheck] would say.
+/// what the commands say that the probes, the disks and the server gave. What `disk …` gives is what [StorageCheck]
+/// would say.
 public final class ServerScript {
 
     private static final Path NOWHERE = Path.of("/nonexistent");

@@ -102,8 +102,7 @@ final class ServiceBus implements Bus {
     }
 
     /// Descriptions of the last seconds count, and positions; states do not: the simulation keeps descriptions in the
-    /// requests'
-    /// place, so that reading starts at the end.
+    /// requests' place, so that reading starts at the end.
     private void readHeartbeatsFrom(int end) {
         if (heartbeats == null) {
             heartbeatsEnd = end;

@@ -17,9 +17,9 @@ import org.jspecify.annotations.Nullable;
 /// primary, in the order that decides.
 ///
 /// Each but a [Claim] names in `basedOn` the version of the view it is based on. A [ViewChanged] is in force when
-/// `basedOn` is
-/// the version in force before it (zero: none) and carries version `basedOn + 1`; a command is in force when its
-/// `basedOn` is the version in force. Everybody ignores the others alike: the first in log order wins (rule O4).
+/// `basedOn` is the version in force before it (zero: none) and carries version `basedOn + 1`; a command is in force
+/// when its `basedOn` is the version in force. Everybody ignores the others alike: the first in log order wins (rule
+/// O4).
 @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "type")
 @JsonSubTypes({
     @JsonSubTypes.Type(value = Decision.ViewChanged.class, name = "view"),

@@ -9,8 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Steps through JSON as our own programs write it nearly always: without white space, escapes or letters
 /// beyond ASCII, the fields in their order. It makes no objects but what it is asked for. Anything else in the least is
-/// a
-/// `RuntimeException`: whoever reads leaves such a record to the codec.
+/// a `RuntimeException`: whoever reads leaves such a record to the codec.
 final class PlainJson {
 
     private static final int MOST_DIGITS = 18;

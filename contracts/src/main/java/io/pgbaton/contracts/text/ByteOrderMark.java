@@ -1,8 +1,7 @@
 package io.pgbaton.contracts.text;
 
 /// What some editors write at the beginning of a file to say that it is UTF-8 (U+FEFF). Nobody sees it, and it is no
-/// part
-/// of what stands there.
+/// part of what stands there.
 public final class ByteOrderMark {
 
     private static final String MARK = "\uFEFF";

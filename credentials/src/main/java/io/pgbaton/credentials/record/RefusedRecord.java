@@ -3,8 +3,7 @@ package io.pgbaton.credentials.record;
 import java.util.Locale;
 
 /// A record that was not signed well: where it stood, under which key, and what was wrong. `dropped` tells whether it
-/// was
-/// kept from its reader ([SignatureRules]).
+/// was kept from its reader ([SignatureRules]).
 public record RefusedRecord(String topic, String cluster, Reason reason, String details, boolean dropped) {
 
     public enum Reason {

@@ -7,8 +7,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /// What becomes of records that are not signed well, for each cluster: so a fleet that runs can be given keys one
-/// cluster
-/// after the other.
+/// cluster after the other.
 public record SignatureRules(Mode usual, Map<String, Mode> clusters) {
 
     public enum Mode {
@@ -29,8 +28,7 @@ public record SignatureRules(Mode usual, Map<String, Mode> clusters) {
     }
 
     /// `require`, or `require, orders=warn, billing=off`. Throws `IllegalArgumentException` with a line that says what
-    /// is
-    /// expected.
+    /// is expected.
     public static SignatureRules parse(String text) {
         Mode usual = Mode.REQUIRE;
         Map<String, Mode> clusters = new HashMap<>();

@@ -14,9 +14,8 @@ public interface Bus {
     boolean isCaughtUp();
 
     /// Counts the times that this instance has come to own a partition: the number of the one in which it decides;
-    /// empty while it does not own it,
-    /// or has not taken it over completely yet (rule O1). Whoever loses a partition and gets it back has another
-    /// number.
+    /// empty while it does not own it, or has not taken it over completely yet (rule O1). Whoever loses a partition
+    /// and gets it back has another number.
     default OptionalLong ownershipEpoch(int partition) {
         return isCaughtUp() ? OptionalLong.of(1) : OptionalLong.empty();
     }

@@ -24,8 +24,7 @@ final class PacedInserts {
     }
 
     /// Until the connection breaks or all is to stop. A row whose answer got lost counts as not written, whatever
-    /// became
-    /// of it. `node` is by which way the rows go.
+    /// became of it. `node` is by which way the rows go.
     void insertOver(Connection connection, String node) throws SQLException {
         try (PreparedStatement insert = connection.prepareStatement("INSERT INTO writes (id) VALUES (?)")) {
             long next = System.nanoTime();

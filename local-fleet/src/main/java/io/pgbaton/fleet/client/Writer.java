@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// What it measures is the servers' failover and not its own habits. So it has a connection to every host from the
 /// start, and keeps those to hosts that are in recovery, as pools do: a login costs the processors ten milliseconds.
-/// And a host that is silent holds up only the
-/// first of its connections; the second leaves it alone for a while, as drivers do that have a list of hosts.
+/// And a host that is silent holds up only the first of its connections; the second leaves it alone for a while, as
+/// drivers do that have a list of hosts.
 public final class Writer implements AutoCloseable {
 
     private static final int CONNECTIONS = 2;

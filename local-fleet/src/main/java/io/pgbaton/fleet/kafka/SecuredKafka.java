@@ -24,8 +24,7 @@ import org.apache.kafka.common.resource.ResourcePatternFilter;
 import org.apache.kafka.common.resource.ResourceType;
 
 /// A broker with a second port that speaks TLS, asks for a login, and lets a user do only what was granted. By its
-/// first
-/// port anybody may do anything.
+/// first port anybody may do anything.
 public final class SecuredKafka implements AutoCloseable {
 
     public static final String PASSWORD = "correct horse";

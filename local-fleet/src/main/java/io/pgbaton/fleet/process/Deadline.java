@@ -37,8 +37,7 @@ public final class Deadline {
     }
 
     /// Whether `condition` came true before the deadline, and before there was no more `hope`. Once is enough: on a
-    /// busy
-    /// machine a second look may fail.
+    /// busy machine a second look may fail.
     public boolean awaitWhile(BooleanSupplier hope, BooleanSupplier condition) {
         while (!condition.getAsBoolean()) {
             if (passed() || !hope.getAsBoolean()) {

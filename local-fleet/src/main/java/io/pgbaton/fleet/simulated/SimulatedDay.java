@@ -6,8 +6,7 @@ import io.pgbaton.fleet.postgres.PostgresServer;
 public final class SimulatedDay {
 
     /// As many rows of one minute fill a page. So each minute of a cluster stands in a page of its own, as in a fleet
-    /// of
-    /// thousands, whose whole day would take an hour to write.
+    /// of thousands, whose whole day would take an hour to write.
     private static final int CLUSTERS = 30;
 
     private SimulatedDay() {}

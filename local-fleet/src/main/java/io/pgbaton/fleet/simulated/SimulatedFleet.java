@@ -18,8 +18,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
 /// Many clusters of three nodes that say on a real bus what real ones say, evenly spread: each node a heartbeat a
-/// second
-/// and its description every ten; the failover service each cluster's view; and now and then an event.
+/// second and its description every ten; the failover service each cluster's view; and now and then an event.
 ///
 /// As a program: `SimulatedFleet BOOTSTRAP-SERVERS CLUSTERS`, until it is ended.
 public final class SimulatedFleet implements AutoCloseable {

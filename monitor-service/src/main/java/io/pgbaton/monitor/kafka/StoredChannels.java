@@ -29,9 +29,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// What goes into the history. Monitors share the partitions by a consumer group, which only says who reads: from
-/// where,
-/// and that nothing is stored twice, is the database's to say. A batch is acknowledged when its rows are committed; no
-/// other one is read meanwhile, so what the database misses waits in Kafka and not here.
+/// where, and that nothing is stored twice, is the database's to say. A batch is acknowledged when its rows are
+/// committed; no other one is read meanwhile, so what the database misses waits in Kafka and not here.
 @ApplicationScoped
 @Identifier(StoredChannels.LISTENER)
 class StoredChannels implements KafkaConsumerRebalanceListener {

@@ -87,8 +87,7 @@ final class StoredTopic<T> {
     }
 
     /// Returns when all of it is stored, by whomever, however long the database is away. Throws when the partitions
-    /// have
-    /// to be read from another place: then the channel begins anew.
+    /// have to be read from another place: then the channel begins anew.
     void take(ConsumerRecords<byte[], byte[]> batch) throws InterruptedException {
         String topic = batch.partitions().iterator().next().topic();
         if (!batch.partitions().stream().allMatch(log -> storedUpTo.containsKey(log.partition()))) {

@@ -25,9 +25,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /// Every route that the description has, asked for what nobody asks by mistake. Whatever it is, it is the asker's
-/// fault,
-/// and he is told so in a problem document. Its name has it run after [RunningMonitorTest], which begins without a
-/// history.
+/// fault, and he is told so in a problem document. Its name has it run after [RunningMonitorTest], which begins
+/// without a history.
 @QuarkusTest
 @QuarkusTestResource(RealBusAndHistory.class)
 class WhateverIsAskedTest {

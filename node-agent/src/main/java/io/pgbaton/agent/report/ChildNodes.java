@@ -15,8 +15,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /// Notices standbys that attach to a primary or detach from it. Whoever else has a WAL sender (a backup,
-/// `pg_receivewal`,
-/// a subscriber) comes and goes as it likes: it is nobody's child node.
+/// `pg_receivewal`, a subscriber) comes and goes as it likes: it is nobody's child node.
 public final class ChildNodes {
 
     /// What a base backup's connections call themselves.

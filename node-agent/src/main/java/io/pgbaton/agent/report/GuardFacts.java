@@ -14,9 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Turns what the guard noted while nobody could tell it into events. The guard has no bus: it appends a line to
-/// `facts`
-/// in the state directory. The lines are put aside here, told, and deleted when Kafka has them; an agent that dies
-/// before that tells them again under the same ids, so that they stay one event each.
+/// `facts` in the state directory. The lines are put aside here, told, and deleted when Kafka has them; an agent that
+/// dies before that tells them again under the same ids, so that they stay one event each.
 public final class GuardFacts {
 
     private static final Logger LOG = LoggerFactory.getLogger(GuardFacts.class);

@@ -181,8 +181,7 @@ public final class ServerEvents {
     }
 
     /// A server that is down has its own event; what only degrades it is told when it begins, each reason once, and
-    /// when
-    /// all of it has been over for a while. Answers what is not over.
+    /// when all of it has been over for a while. Answers what is not over.
     private Set<Reason> tellTrouble(@Nullable Trouble now, boolean degrades, long nowMillis) {
         if (now == null && !degrades) {
             quietSince = -1;

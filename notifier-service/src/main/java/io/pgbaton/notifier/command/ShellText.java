@@ -3,8 +3,7 @@ package io.pgbaton.notifier.command;
 import java.util.Locale;
 
 /// A shell command with repmgr's placeholders, such as `/usr/local/bin/notify %n %e %s "%t" "%d"`. Their values reach
-/// the
-/// shell as variables and never as text of the command: whatever an event says, it runs nothing.
+/// the shell as variables and never as text of the command: whatever an event says, it runs nothing.
 record ShellText(String script) {
 
     static final String PLACEHOLDERS = "nestdpca";

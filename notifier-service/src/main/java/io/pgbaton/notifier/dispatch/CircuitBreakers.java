@@ -11,8 +11,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /// One circuit breaker a receiver: how many deliveries may be under way to it, given how it has behaved and how many it
-/// takes in a second. Guarded by its
-/// [DeliveryQueue].
+/// takes in a second. Guarded by its [DeliveryQueue].
 final class CircuitBreakers {
 
     private final CircuitBreaker.Rules rules;

@@ -22,8 +22,7 @@ import org.slf4j.LoggerFactory;
 
 /// Takes what is due from the queue, has it delivered, and decides what follows from the outcome. Its own thread waits
 /// for nothing but work: it begins and ends what needs no waiting, as nearly all webhooks do, and all else has a
-/// virtual
-/// thread.
+/// virtual thread.
 public final class Dispatcher {
 
     private static final Duration LAST_ATTEMPTS = Duration.ofSeconds(5);

@@ -30,8 +30,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /// The incidents as this instance knows them. The table counts, since another instance may have led a cluster's
-/// incidents
-/// on; while it is away, what was known last goes on in memory and is written down afterwards.
+/// incidents on; while it is away, what was known last goes on in memory and is written down afterwards.
 public final class IncidentBook {
 
     private static final int MOST_REMEMBERED = 10_000;

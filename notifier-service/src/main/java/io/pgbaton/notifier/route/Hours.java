@@ -8,8 +8,7 @@ import java.time.ZonedDateTime;
 import java.util.Set;
 
 /// When somebody wants to be told: from a time of day to another, on these days, by the clocks of a zone. Hours that
-/// end
-/// before they begin go over midnight, and belong to the day on which they began.
+/// end before they begin go over midnight, and belong to the day on which they began.
 public record Hours(Set<DayOfWeek> days, LocalTime from, LocalTime to, ZoneId zone) {
 
     private static final int A_WEEK_AND_A_DAY = 8;

@@ -12,8 +12,7 @@ import org.jspecify.annotations.Nullable;
 /// How one receiver that people read is spoken to: about one cluster at once, about many at the same time in one
 /// message.
 /// `alone` is when each cluster was told of last, `gathering` until when what comes is gathered, `together` when many
-/// were
-/// told of last.
+/// were told of last.
 public record PageRhythm(
         Map<ClusterId, Instant> alone,
         @Nullable Instant gathering,

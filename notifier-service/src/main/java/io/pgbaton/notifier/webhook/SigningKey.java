@@ -17,8 +17,7 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /// What a webhook is signed with, as Standard Webhooks 1.0 has it: a secret that the receiver knows, too, or a private
-/// key
-/// of which he knows the public half.
+/// key of which he knows the public half.
 public record SigningKey(Scheme scheme, Secret secret) {
 
     private static final int SEED = 32;
@@ -67,8 +66,7 @@ public record SigningKey(Scheme scheme, Secret secret) {
     }
 
     /// The value of the header `webhook-signature`: one for each key, so that a receiver that knows only the old or
-    /// only
-    /// the new one can check it while they are changed.
+    /// only the new one can check it while they are changed.
     static String signature(List<SigningKey> keys, String id, long timestamp, String body) {
         byte[] signed = (id + "." + timestamp + "." + body).getBytes(StandardCharsets.UTF_8);
         StringBuilder signatures = new StringBuilder();

@@ -180,8 +180,7 @@ public final class SynchronousSet {
     }
 
     /// The policy under `chosen`: what commits wait for from its first one on. It cannot confirm its own; the others
-    /// are
-    /// those that promised and, where commits must wait, the former primary.
+    /// are those that promised and, where commits must wait, the former primary.
     public ClusterPolicy ledBy(NodeId chosen, FreezeAnswers answers) {
         ClusterPolicy policy = situation.view().policy();
         if (inForce.filter(set -> set.required() > 0).isEmpty()

@@ -14,8 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Standbys lose their primary at once, the service only when its lease or its `hang_timeout` is over. What they say
-/// meanwhile is not held
-/// against them, however long that takes (rule M2).
+/// meanwhile is not held against them, however long that takes (rule M2).
 class LongTimeoutsTest {
 
     private static World withLease(int seconds) {

@@ -11,8 +11,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 
 /// What one move may wait for: over as soon as the decision log asks something new of this node. A move that depends on
-/// others
-/// gives way then, since an election does not wait for a server that may be gone (rule F4).
+/// others gives way then, since an election does not wait for a server that may be gone (rule F4).
 public final class MoveScope {
 
     private static final long STEP_MILLIS = 5;

@@ -69,8 +69,7 @@ public final class ReplicationSlots implements Runnable {
     }
 
     /// On a standby, bytes of log that each slot holds back which is not pgbaton's and which nobody used at two looks
-    /// in
-    /// turn, logical ones among them: most stayed behind when it was primary.
+    /// in turn, logical ones among them: most stayed behind when it was primary.
     public Map<String, Long> unused() {
         return unused;
     }

@@ -28,8 +28,7 @@ public final class AddressGuard {
     }
 
     /// 0/8, 10/8, 127/8, shared 100.64/10, 169.254/16, 172.16/12, 192.0.0/24, 192.168/16, benchmarks 198.18/15, and
-    /// from
-    /// 224/4 on all that is no single host's.
+    /// from 224/4 on all that is no single host's.
     private static boolean isReserved(byte[] v4) {
         int first = v4[0] & 0xFF;
         int second = v4[1] & 0xFF;
