@@ -134,14 +134,17 @@ public final class HeartbeatPublisher implements Runnable {
                 new Heartbeat.Beat(
                         sources.boot(), ++sequence, config.timing().heartbeat().toMillis()),
                 new Heartbeat.Standing(standing.term(), standing.promised(), standing.fenced(), standing.view()),
-                server(sources.seen().get()),
+                server(),
                 sources.beside().sight());
     }
 
-    private Heartbeat.Server server(Observation seen) {
+    private Heartbeat.Server server() {
+        // in this order: a look that ends between the two must not pass what was seen before it off as fresh
+        Long unanswered = unansweredMillis();
+        Observation seen = sources.seen().get();
         ServerStatus status = seen.status();
         if (status == null) {
-            return withoutAnswer(seen);
+            return withoutAnswer(seen, unanswered);
         }
         lastWal = status.wal();
         ServerStatus.Receiver receiver = status.receiver();
@@ -158,12 +161,12 @@ public final class HeartbeatPublisher implements Runnable {
                         status.attached(),
                         receiver.replayBlockedBy());
         return new Heartbeat.Server(
-                seen.state(), status.role(), seen.systemId(), status.wal(), replication, null, unansweredMillis());
+                seen.state(), status.role(), seen.systemId(), status.wal(), replication, null, unanswered);
     }
 
     /// Who decides over a lost primary may never have heard how far it was: the lag of a candidate is measured by
     /// it. It is no position of a server that runs, nor of other files.
-    private Heartbeat.Server withoutAnswer(Observation seen) {
+    private Heartbeat.Server withoutAnswer(Observation seen, @Nullable Long unanswered) {
         boolean alive = seen.state() == ServerState.RUNNING;
         boolean others = seen.state() == ServerState.NO_DATA || seen.state() == ServerState.REBUILDING;
         lastWal = others ? null : lastWal;
@@ -176,7 +179,7 @@ public final class HeartbeatPublisher implements Runnable {
                 seen.state() == ServerState.REBUILDING
                         ? sources.beside().observer().map(Observer::copying).orElse(null)
                         : null,
-                unansweredMillis());
+                unanswered);
     }
 
     private @Nullable Long unansweredMillis() {
