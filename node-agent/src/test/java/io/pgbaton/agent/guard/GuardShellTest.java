@@ -22,7 +22,7 @@ class GuardShellTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"dash", "bash"})
-    @Timeout(300)
+    @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void everyLineIsLoggedInAHailOfSignals(String shell) throws IOException, InterruptedException {
         String script = """
                 . "$1/sh/guard-proc.sh"
