@@ -63,6 +63,17 @@ class CascadeTest {
     }
 
     @Test
+    void itStaysWithAnUpstreamThatHasOnlyLostAPrimaryThatHangs() {
+        world.get(1).loseAnswers();
+        world.get(2).stubborn = true;
+        world.get(2).upstream = null;
+
+        world.run(Duration.ofSeconds(30));
+
+        assertThat(third().upstream()).isEqualTo(N2);
+    }
+
+    @Test
     void itGoesToThePrimaryWhenItsUpstreamDiesAndBackWhenThatIsBackForGood() {
         world.get(2).stubborn = true;
         world.get(2).state = ServerState.CRASHED;
