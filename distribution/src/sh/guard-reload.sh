@@ -23,7 +23,9 @@ reload_step() {
         hup=''
         read_again || return 0
         # one that does not run has nothing to hand over
-        alive "$agent" "$agent_started" || start_over
+        if ! alive "$agent" "$agent_started" && start_over; then
+            return
+        fi
         end_successors
         launch_agent agent.next --take-over
         next=$! next_started=$started next_began=$now told=''
@@ -101,20 +103,16 @@ end_successors() {
     [ -z "$next" ] || kill -9 "$next" 2>/dev/null
 }
 
-# The same process, so that a service manager sees no end; lock, watchdog and settings stay over it. Nothing may end it
-# on the way: a program that the shell cannot read is not begun.
+# The same shell, so that a service manager sees no end; lock, watchdog, settings and traps stay over it. Nothing may end
+# it on the way: a program that the shell cannot read is not begun.
 start_over() {
-    for file in "$home/bin/pgbaton-guard" "$home/lib/launch.sh" "$home"/lib/guard-*.sh; do
-        [ -x "$home/bin/pgbaton-guard" ] && apart sh -n "$file" && continue
+    for file in "$home/lib/launch.sh" "$home"/lib/guard-*.sh; do
+        apart sh -n "$file" && continue
         log WARNING "$file is not a program: the guard goes on with the one it has"
-        return
+        return 1
     done
     # asked again meanwhile: that comes first
-    [ -z "$hup" ] || return
+    [ -z "$hup" ] || return 1
     log INFO 'starts over'
-    shutdown_millis=${again:-$shutdown_millis}
-    # what a signal sets until the last moment goes along, too
-    # shellcheck disable=SC2086,SC2163 # names
-    export PGBATON_OVER=$$ $SETTINGS hup stopping
-    exec "$home/bin/pgbaton-guard" -f "$conf"
+    shutdown_millis=${again:-$shutdown_millis} over=yes
 }

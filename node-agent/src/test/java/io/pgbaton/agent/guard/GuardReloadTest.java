@@ -10,9 +10,11 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -68,13 +70,13 @@ class GuardReloadTest {
     @Test
     void whatIsAskedWhileTheGuardReadsItsProgramAgainIsDone() throws Exception {
         Files.delete(unready);
+        guard.start("dash");
         // whoever reads it waits for somebody who writes
         Path program = guard.home().resolve("lib/guard-pipe.sh");
         assertThat(new ProcessBuilder("mkfifo", "-m", "666", program.toString())
                         .start()
                         .waitFor())
                 .isZero();
-        guard.start("dash");
         ProcessId old = guard.awaitAgent();
         Signal.HUP.sendTo(guard.pid());
         ProcessId second = guard.awaitAgentOtherThan(old);
@@ -115,6 +117,51 @@ class GuardReloadTest {
         Files.delete(hold);
 
         guard.awaitAgentOtherThan(second);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"dash", "bash"})
+    void aReloadThatIsAskedAtTheFirstLineOfTheNewProgramIsDone(String shell) throws IOException {
+        Files.delete(unready);
+        guard.start(shell);
+        guard.awaitAgent();
+        signalWhenReadAgain(Signal.HUP);
+
+        Signal.HUP.sendTo(guard.pid());
+
+        await().atMost(PATIENCE).until(() -> guard.logged().split("takes over from", -1).length == 3);
+        guard.lease(7, 500, 0);
+        guard.awaitFenced(7);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"dash", "bash"})
+    void aStopThatIsAskedAtTheFirstLineOfTheNewProgramIsOrderly(String shell) throws IOException {
+        Files.delete(unready);
+        guard.start(shell);
+        ProcessId old = guard.awaitAgent();
+        signalWhenReadAgain(Signal.TERM);
+
+        Signal.HUP.sendTo(guard.pid());
+
+        await("the end").atMost(PATIENCE).until(() -> guard.process().isEmpty());
+        assertThat(guard.logged()).contains("starts over");
+        assertThat(guard.fed()).endsWith("V");
+        assertThat(old.isAlive()).isFalse();
+        assertThat(guard.agent()).isEmpty();
+    }
+
+    /// Whichever file of its program the guard reads first from now on sends it `signal`, once, before anything else.
+    private void signalWhenReadAgain(Signal signal) throws IOException {
+        String line = "mkdir '%s' 2>/dev/null && kill -%s $$\n"
+                .formatted(guard.state().resolve("sent"), signal);
+        for (String name : List.of("bin/pgbaton-guard", "lib/launch.sh")) {
+            Path file = guard.home().resolve(name);
+            // beside it first: the shell that runs has the old one open
+            Path next = Files.copy(file, file.resolveSibling("next"), StandardCopyOption.COPY_ATTRIBUTES);
+            Files.writeString(next, "#!/bin/sh\n" + line + Files.readString(file));
+            Files.move(next, file, StandardCopyOption.REPLACE_EXISTING);
+        }
     }
 
     @Test
