@@ -143,7 +143,7 @@ public final class Observer {
         return switch (probe.ask()) {
             case StatusProbe.Answered(ServerStatus status) -> running(status);
             case StatusProbe.TurnedAway away
-            when away.notReady() -> {
+            when away.notReady() || beginsToListen(postmaster, away) -> {
                 silentSince = null;
                 refusal = null;
                 ServerState state =
@@ -154,6 +154,11 @@ public final class Observer {
             case StatusProbe.TurnedAway away -> turnedAway(away);
             case StatusProbe.Silent(String why) -> silent(why);
         };
+    }
+
+    /// It was not reached, and had not said that it listens: that it answers a ping now is no refusal.
+    private static boolean beginsToListen(DataDirectory.Postmaster before, StatusProbe.TurnedAway away) {
+        return !away.said() && before.status().equals("starting");
     }
 
     /// Nobody is let in, or gets an answer. Who is connected may be served all the same: a primary that commits is not
