@@ -53,7 +53,7 @@ final class CopyBench implements Runnable {
                             "-cp",
                             monitor.resolve("app") + "/*:"
                                     + monitor.resolve("lib").resolve("main") + "/*",
-                            "io.pgbaton.monitor.history.HistoryBench",
+                            "io.pgbaton.monitor.kafka.HistoryBench",
                             server.jdbcUrl(),
                             Integer.toString(rows),
                             Integer.toString(seconds)));

@@ -42,8 +42,9 @@ public class History {
                 database,
                 partitions,
                 new HistoryWriter.Target<>("monitoring_history", TimedTable.SAMPLES, Sample::at, (connection, rows) -> {
+                    long written = SampleTable.write(connection, rows);
                     newest.write(connection, rows);
-                    return SampleTable.write(connection, rows);
+                    return written;
                 }),
                 metrics);
         this.events = new HistoryWriter<>(

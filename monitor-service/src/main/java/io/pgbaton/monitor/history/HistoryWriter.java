@@ -81,11 +81,25 @@ public final class HistoryWriter<T> {
         }
     }
 
+    /// At first without a look at the rows, which may be made while they are written: partitions are there ahead of
+    /// time,
+    /// and hardly ever is a row refused.
     private boolean attempt(List<T> rows, StoredUpTo.Span read) throws SQLException {
+        try {
+            return commit(rows, read, target.rows());
+        } catch (SQLException e) {
+            if (HistoryDatabase.isUnreachable(e)) {
+                throw e;
+            }
+        }
         makePartitions(rows);
+        return commit(rows, read, this::write);
+    }
+
+    private boolean commit(List<T> rows, StoredUpTo.Span read, Rows<T> way) throws SQLException {
         long begin = System.nanoTime();
         long added = database.transact(connection -> {
-            long written = rows.isEmpty() ? 0 : write(connection, rows);
+            long written = rows.isEmpty() ? 0 : way.write(connection, rows);
             if (StoredUpTo.advance(connection, read)) {
                 return written;
             }

@@ -56,14 +56,14 @@ class StoredChannels implements KafkaConsumerRebalanceListener {
         this.status = status;
         Decoder<Report> reports = new Decoder<>(Topic.HEARTBEATS, STORED, Report.class, metrics, LOG::warn);
         this.samples = new StoredTopic<>(
-                history,
+                history::storedUpTo,
                 entry -> isDescription(entry.value())
                         ? Optional.empty()
                         : reports.make(entry, report -> sample(report, entry)),
                 history::storeSamples);
         Decoder<ClusterEvent> told = new Decoder<>(Topic.EVENTS, STORED, ClusterEvent.class, metrics, LOG::warn);
         this.events = new StoredTopic<>(
-                history,
+                history::storedUpTo,
                 entry -> told.make(entry, event -> Optional.of(event.loggedAt(Decoder.stamped(entry)))),
                 history::storeEvents);
     }

@@ -36,7 +36,7 @@ final class StoredTopic<T> {
     private static final Duration PATIENCE = Duration.ofSeconds(3);
     private static final Duration PAUSE = Duration.ofSeconds(1);
 
-    private final History history;
+    private final Positions history;
     private final Function<ConsumerRecord<byte[], byte[]>, Optional<T>> read;
     private final Store<T> store;
     /// By partition, as this monitor last heard or made it.
@@ -48,7 +48,12 @@ final class StoredTopic<T> {
         boolean all(List<T> rows, Span span) throws InterruptedException;
     }
 
-    StoredTopic(History history, Function<ConsumerRecord<byte[], byte[]>, Optional<T>> read, Store<T> store) {
+    /// The next offset of each partition of a topic that is stored at all.
+    interface Positions {
+        Map<Integer, Long> storedUpTo(String topic) throws History.Unavailable;
+    }
+
+    StoredTopic(Positions history, Function<ConsumerRecord<byte[], byte[]>, Optional<T>> read, Store<T> store) {
         this.history = history;
         this.read = read;
         this.store = store;
@@ -94,15 +99,15 @@ final class StoredTopic<T> {
             learn(topic, batch.partitions());
         }
         while (true) {
-            List<T> rows = new ArrayList<>(batch.count());
+            List<ConsumerRecord<byte[], byte[]>> fresh = new ArrayList<>(batch.count());
             Map<Integer, Span.Step> steps = new HashMap<>();
             for (TopicPartition log : batch.partitions()) {
-                collect(batch.records(log), rows).ifPresent(step -> steps.put(log.partition(), step));
+                collect(batch.records(log), fresh).ifPresent(step -> steps.put(log.partition(), step));
             }
             if (steps.isEmpty()) {
                 return;
             }
-            if (store.all(rows, new Span(topic, steps))) {
+            if (store.all(new LazyRows<>(fresh, read), new Span(topic, steps))) {
                 steps.forEach((partition, step) -> storedUpTo.put(partition, step.to()));
                 return;
             }
@@ -111,7 +116,8 @@ final class StoredTopic<T> {
     }
 
     /// What is new of one partition; empty when nothing is.
-    private Optional<Span.Step> collect(List<ConsumerRecord<byte[], byte[]>> records, List<T> rows) {
+    private Optional<Span.Step> collect(
+            List<ConsumerRecord<byte[], byte[]>> records, List<ConsumerRecord<byte[], byte[]>> fresh) {
         long from = storedUpTo.getOrDefault(records.getFirst().partition(), NOTHING);
         long to = records.getLast().offset() + 1;
         if (to <= from) {
@@ -122,9 +128,7 @@ final class StoredTopic<T> {
             }
             return Optional.empty();
         }
-        records.stream()
-                .filter(record -> record.offset() >= from)
-                .forEach(record -> read.apply(record).ifPresent(rows::add));
+        records.stream().filter(record -> record.offset() >= from).forEach(fresh::add);
         return Optional.of(new Span.Step(from, to));
     }
 

@@ -54,9 +54,21 @@ final class CopyBuffer {
                         : (Long) ((value.getEpochSecond() - EPOCH_2000_SECONDS) * 1_000_000 + value.getNano() / 1_000));
     }
 
+    /// Bytes that are not taken yet.
+    int size() {
+        return bytes.position();
+    }
+
+    byte[] take() {
+        byte[] taken = Arrays.copyOf(bytes.array(), bytes.position());
+        bytes.clear();
+        return taken;
+    }
+
+    /// What is not taken yet, and the mark of the end.
     byte[] end() {
         room(Short.BYTES).putShort((short) -1);
-        return Arrays.copyOf(bytes.array(), bytes.position());
+        return take();
     }
 
     private void none() {

@@ -6,8 +6,6 @@ import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.monitor.history.keep.Partitions;
 import io.pgbaton.monitor.history.keep.RollUps;
 import io.pgbaton.monitor.history.keep.TimedTable;
-import java.io.ByteArrayInputStream;
-import java.io.IOException;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -23,6 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.PGConnection;
+import org.postgresql.copy.CopyIn;
 
 /// `repmgr.samples`: written with COPY, read for charts.
 public final class SampleTable {
@@ -34,7 +33,8 @@ public final class SampleTable {
             cluster, primary_node_id, standby_node_id, last_monitor_time, last_apply_time, \
             last_wal_primary_location, last_wal_standby_location, replication_lag, apply_lag""";
     private static final int COLUMN_COUNT = 9;
-    private static final int BYTES_A_ROW = 130;
+    /// What is sent at a time: the server writes it while more is made.
+    private static final int PIECE_BYTES = 64 << 10;
 
     private SampleTable() {}
 
@@ -84,40 +84,57 @@ public final class SampleTable {
 
     /// In the caller's transaction.
     public static long write(Connection connection, List<Sample> samples) throws SQLException {
-        long written = copy(connection, "repmgr.samples", rows(samples));
+        long written = copy(connection, samples);
         RollUps.due(connection, samples.stream().mapToLong(sample -> sample.at().getEpochSecond()));
         return written;
     }
 
-    private static long copy(Connection connection, String table, byte[] rows) throws SQLException {
+    private static long copy(Connection connection, List<Sample> samples) throws SQLException {
+        CopyIn copy = connection
+                .unwrap(PGConnection.class)
+                .getCopyAPI()
+                .copyIn("COPY repmgr.samples (" + COLUMNS + ") FROM STDIN (FORMAT binary)");
         try {
-            return connection
-                    .unwrap(PGConnection.class)
-                    .getCopyAPI()
-                    .copyIn(
-                            "COPY %s (%s) FROM STDIN (FORMAT binary)".formatted(table, COLUMNS),
-                            new ByteArrayInputStream(rows));
-        } catch (IOException e) {
-            throw new SQLException("COPY into " + table + " was cut off: " + e.getMessage(), e);
+            CopyBuffer buffer = new CopyBuffer(2 * PIECE_BYTES);
+            for (Sample sample : samples) {
+                add(sample, buffer);
+                if (buffer.size() >= PIECE_BYTES) {
+                    send(buffer.take(), copy);
+                }
+            }
+            send(buffer.end(), copy);
+            return copy.endCopy();
+        } finally {
+            // or the connection would wait for more rows, and take no rollback
+            if (copy.isActive()) {
+                copy.cancelCopy();
+            }
         }
     }
 
+    private static void send(byte[] piece, CopyIn copy) throws SQLException {
+        copy.writeToCopy(piece, 0, piece.length);
+    }
+
+    /// As one binary COPY has them.
     public static byte[] rows(List<Sample> samples) {
-        CopyBuffer buffer = new CopyBuffer(samples.size() * BYTES_A_ROW + 64);
-        for (Sample sample : samples) {
-            Sample.Progress progress = sample.progress();
-            buffer.row(COLUMN_COUNT);
-            buffer.text(sample.cluster().name());
-            buffer.int4(sample.primary().value());
-            buffer.int4(sample.standby().value());
-            buffer.timestamptz(sample.at());
-            buffer.timestamptz(progress.applied());
-            buffer.lsn(progress.primaryAt());
-            buffer.lsn(progress.standbyAt());
-            buffer.int8(progress.replicationLag());
-            buffer.int8(progress.applyLag());
-        }
+        CopyBuffer buffer = new CopyBuffer(PIECE_BYTES);
+        samples.forEach(sample -> add(sample, buffer));
         return buffer.end();
+    }
+
+    private static void add(Sample sample, CopyBuffer buffer) {
+        Sample.Progress progress = sample.progress();
+        buffer.row(COLUMN_COUNT);
+        buffer.text(sample.cluster().name());
+        buffer.int4(sample.primary().value());
+        buffer.int4(sample.standby().value());
+        buffer.timestamptz(sample.at());
+        buffer.timestamptz(progress.applied());
+        buffer.lsn(progress.primaryAt());
+        buffer.lsn(progress.standbyAt());
+        buffer.int8(progress.replicationLag());
+        buffer.int8(progress.applyLag());
     }
 
     public static List<HistorySample> read(Connection connection, Range range) throws SQLException {

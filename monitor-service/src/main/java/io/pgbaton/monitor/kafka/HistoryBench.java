@@ -1,5 +1,7 @@
-package io.pgbaton.monitor.history;
+package io.pgbaton.monitor.kafka;
 
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.pgbaton.contracts.Topic;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.id.Lsn;
 import io.pgbaton.contracts.id.NodeId;
@@ -7,10 +9,12 @@ import io.pgbaton.contracts.id.SystemId;
 import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.id.Timeline;
 import io.pgbaton.contracts.json.JsonCodec;
+import io.pgbaton.contracts.json.Placement;
 import io.pgbaton.contracts.report.Heartbeat;
 import io.pgbaton.contracts.report.Report;
 import io.pgbaton.contracts.report.Role;
 import io.pgbaton.contracts.report.ServerState;
+import io.pgbaton.monitor.history.HeartbeatSampler;
 import io.pgbaton.monitor.history.table.Sample;
 import io.pgbaton.monitor.history.table.SampleTable;
 import io.pgbaton.monitor.history.table.StoredUpTo;
@@ -19,15 +23,24 @@ import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryMXBean;
 import java.lang.ref.Reference;
+import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.DriverManager;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.ConsumerRecords;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.header.internals.RecordHeaders;
+import org.apache.kafka.common.record.TimestampType;
 import org.flywaydb.core.Flyway;
 import org.postgresql.PGConnection;
 
@@ -50,7 +63,7 @@ public final class HistoryBench {
         this.connection = connection;
     }
 
-    public static void main(String[] arguments) throws SQLException, IOException {
+    public static void main(String[] arguments) throws SQLException, IOException, InterruptedException {
         if (arguments.length == 0) {
             throw new IllegalArgumentException("usage: HistoryBench JDBC-URL [ROWS [SECONDS]]");
         }
@@ -128,33 +141,68 @@ public final class HistoryBench {
     }
 
     /// Seconds. The bytes of a batch are made outside the measured time, as Kafka would have them.
-    private double serviceWay(HeartbeatSampler fold, int from, int rows) throws SQLException {
+    private double serviceWay(HeartbeatSampler fold, int from, int rows) throws SQLException, InterruptedException {
         execute("TRUNCATE repmgr.samples, repmgr.rollups_due, repmgr.positions");
+        Decoder<Report> reports =
+                new Decoder<>(Topic.HEARTBEATS, "bench", Report.class, new SimpleMeterRegistry(), System.err::println);
+        StoredTopic<Sample> topic = new StoredTopic<>(
+                _ -> Map.of(),
+                entry -> reports.make(entry, report -> fold.sample((Heartbeat) report, Decoder.stamped(entry))),
+                this::store);
         double seconds = 0;
         for (int first = from; first < from + rows; first += BATCH) {
-            int size = Math.min(BATCH, from + rows - first);
-            List<byte[]> polled = new ArrayList<>(size);
-            for (int i = first; i < first + size; i++) {
-                polled.add(JsonCodec.write(heartbeat(i)));
-            }
+            ConsumerRecords<byte[], byte[]> polled = polled(first, Math.min(first + BATCH, from + rows));
             long begin = System.nanoTime();
-            SampleTable.write(connection, samples(fold, polled, first));
-            StoredUpTo.Span.Step step = new StoredUpTo.Span.Step(first == from ? -1 : first, first + size);
-            StoredUpTo.advance(connection, new StoredUpTo.Span("bench", Map.of(0, step)));
-            connection.commit();
+            topic.take(polled);
             seconds += since(begin);
         }
+        requireStored(rows);
         return seconds;
     }
 
-    private static List<Sample> samples(HeartbeatSampler fold, List<byte[]> polled, int first) {
-        List<Sample> samples = new ArrayList<>(polled.size());
-        for (int i = 0; i < polled.size(); i++) {
-            if (JsonCodec.read(polled.get(i), Report.class) instanceof JsonCodec.Known<Report>(Heartbeat heartbeat)) {
-                fold.sample(heartbeat, at(first + i)).ifPresent(samples::add);
+    private boolean store(List<Sample> samples, StoredUpTo.Span span) {
+        try {
+            SampleTable.write(connection, samples);
+            StoredUpTo.advance(connection, span);
+            connection.commit();
+            return true;
+        } catch (SQLException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    private void requireStored(int rows) throws SQLException {
+        try (Statement statement = connection.createStatement();
+                ResultSet count = statement.executeQuery("SELECT count(*) FROM repmgr.samples")) {
+            if (!count.next() || count.getLong(1) != rows) {
+                throw new IllegalStateException(count.getLong(1) + " of " + rows + " rows are stored");
             }
         }
-        return samples;
+    }
+
+    private static ConsumerRecords<byte[], byte[]> polled(int from, int to) {
+        String topic = Topic.HEARTBEATS.topicName();
+        Map<TopicPartition, List<ConsumerRecord<byte[], byte[]>>> records = new HashMap<>();
+        for (int row = from; row < to; row++) {
+            Heartbeat heartbeat = heartbeat(row);
+            byte[] key = heartbeat.cluster().name().getBytes(StandardCharsets.UTF_8);
+            byte[] value = JsonCodec.write(heartbeat);
+            int partition = new Placement(Topic.DEFAULT_PARTITIONS).partitionOf(key);
+            records.computeIfAbsent(new TopicPartition(topic, partition), _ -> new ArrayList<>())
+                    .add(new ConsumerRecord<>(
+                            topic,
+                            partition,
+                            row,
+                            at(row).toEpochMilli(),
+                            TimestampType.LOG_APPEND_TIME,
+                            key.length,
+                            value.length,
+                            key,
+                            value,
+                            new RecordHeaders(),
+                            Optional.empty()));
+        }
+        return new ConsumerRecords<>(records, Map.of());
     }
 
     private static Instant at(int row) {
