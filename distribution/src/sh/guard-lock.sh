@@ -36,6 +36,8 @@ refuse_second() {
 open_watchdog() {
     [ -n "$watchdog" ] || return 0
     [ -w "$watchdog" ] || refuse "watchdog $watchdog cannot be written by `id -un`"
+    # a guard of an earlier build becomes this one by exec, and the device is opened only once at a time
+    exec 8>&-
     exec 8>"$watchdog"
 }
 

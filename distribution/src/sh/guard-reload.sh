@@ -104,9 +104,9 @@ end_successors() {
 }
 
 # The same shell, so that a service manager sees no end; lock, watchdog, settings and traps stay over it. Nothing may end
-# it on the way: a program that the shell cannot read is not begun.
+# it on the way: a program that the shell cannot read, or that has no loop, is not begun.
 start_over() {
-    for file in "$home/lib/launch.sh" "$home"/lib/guard-*.sh; do
+    for file in "$home/lib/launch.sh" "$home/lib/guard-loop.sh" "$home"/lib/guard-*.sh; do
         apart sh -n "$file" && continue
         log WARNING "$file is not a program: the guard goes on with the one it has"
         return 1

@@ -270,15 +270,21 @@ class GuardReloadTest {
     }
 
     /// As when an upgrade is cut short: the guard has its old program, and keeps it.
-    @Test
-    void aGuardsProgramThatTheShellCannotReadIsNotBegun() throws IOException {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aGuardsProgramThatTheShellCannotReadIsNotBegun(boolean missing) throws IOException {
         guard.start("dash");
         ProcessId agent = guard.awaitAgent();
         Files.delete(unready);
-        Files.writeString(guard.home().resolve("lib/guard-lease.sh"), "fence() {\n");
+        String part = missing ? "lib/guard-loop.sh" : "lib/guard-lease.sh";
+        if (missing) {
+            Files.delete(guard.home().resolve(part));
+        } else {
+            Files.writeString(guard.home().resolve(part), "fence() {\n");
+        }
         Signal.HUP.sendTo(guard.pid());
         guard.awaitAgentOtherThan(agent);
-        guard.awaitLogged("guard-lease.sh is not a program");
+        guard.awaitLogged(part + " is not a program");
         guard.lease(7, 500, 0);
         guard.awaitFenced(7);
     }
