@@ -156,9 +156,10 @@ public final class Observer {
         };
     }
 
-    /// It was not reached, and had not said that it listens: that it answers a ping now is no refusal.
-    private static boolean beginsToListen(DataDirectory.Postmaster before, StatusProbe.TurnedAway away) {
-        return !away.said() && before.status().equals("starting");
+    /// It was not reached, and had not said that it listens: that it answers a ping now is no refusal. One that ran
+    /// before may only have lost that line of its pid file.
+    private boolean beginsToListen(DataDirectory.Postmaster before, StatusProbe.TurnedAway away) {
+        return !away.said() && before.status().equals("starting") && last.state() != ServerState.RUNNING;
     }
 
     /// Nobody is let in, or gets an answer. Who is connected may be served all the same: a primary that commits is not
