@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /// HUP to the guard of a primary: another agent renews the lease, and nobody else notices.
@@ -66,6 +67,8 @@ class ReloadTest {
         node.reconfigure("lease", "soon");
         reload(node);
         await().atMost(BOUND).until(() -> node.log().contains("pgbaton-agent: not reloaded: "));
+        // it has said so before it ends
+        await().atMost(BOUND).until(() -> nextAgent(node).isEmpty());
         node.reconfigure("lease", "3s");
         assertThat(runOf(cluster)).isEqualTo(before);
     }
@@ -74,11 +77,15 @@ class ReloadTest {
         String before = runOf(cluster);
         reload(node);
         await().atMost(BOUND)
-                .until(() -> ProcessId.in(node.stateDirectory().resolve("agent.next"))
-                        .isPresent());
-        ProcessId.in(node.stateDirectory().resolve("agent.next")).ifPresent(next -> next.send(Signal.KILL));
+                .until(() -> nextAgent(node), Optional::isPresent)
+                .orElseThrow()
+                .send(Signal.KILL);
         await().atMost(BOUND).until(() -> node.log().contains("not reloaded: the new agent"));
         assertThat(runOf(cluster)).isEqualTo(before);
+    }
+
+    private static Optional<ProcessId> nextAgent(TestNode node) {
+        return ProcessId.in(node.stateDirectory().resolve("agent.next"));
     }
 
     private static String runOf(TestCluster cluster) {
