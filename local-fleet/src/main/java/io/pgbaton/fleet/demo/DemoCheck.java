@@ -2,12 +2,17 @@ package io.pgbaton.fleet.demo;
 
 import java.util.Collection;
 
-/// One thing that must hold, what was found, and what was asked for.
-public record DemoCheck(String what, boolean holds, String found, String bound) {
+/// One thing that must hold, what was found, and what was asked for. `slow` is a time above the usual one.
+public record DemoCheck(String what, boolean holds, boolean slow, String found, String bound) {
+
+    private DemoCheck(String what, boolean holds, String found, String bound) {
+        this(what, holds, false, found, bound);
+    }
 
     /// A time, which says as much about the machine: told beside what it usually is, and never wrong.
     public static DemoCheck told(String what, long found, long usual, String unit) {
-        return new DemoCheck(what, true, found + " " + unit, "on a quiet machine under " + usual + " " + unit);
+        return new DemoCheck(
+                what, true, found >= usual, found + " " + unit, "on a quiet machine under " + usual + " " + unit);
     }
 
     /// A number that says how far a reader in the background is: told, and never wrong.

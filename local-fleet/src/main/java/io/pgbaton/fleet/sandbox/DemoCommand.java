@@ -78,8 +78,9 @@ final class DemoCommand implements Callable<Integer> {
                 + report.rows().lostInCrash() + " with a postmaster, "
                 + report.rows().lostWithHost().rows() + " with a host (asynchronous: what no standby had received)");
         for (DemoCheck check : report.checks()) {
-            terminal.say("  " + (check.holds() ? terminal.good("✓") : terminal.bad("✗")) + " " + check.what() + ": "
-                    + check.found() + terminal.faint(" (" + check.bound() + ")"));
+            String held = check.slow() ? "~" : terminal.good("✓");
+            terminal.say("  " + (check.holds() ? held : terminal.bad("✗")) + " " + check.what() + ": " + check.found()
+                    + terminal.faint(" (" + check.bound() + ")"));
         }
     }
 }

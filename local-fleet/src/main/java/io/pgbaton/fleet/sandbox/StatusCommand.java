@@ -8,6 +8,7 @@ import io.pgbaton.fleet.plan.ServiceInstance;
 import io.pgbaton.fleet.run.Fleet;
 import io.pgbaton.fleet.run.FleetChoice;
 import io.pgbaton.fleet.run.Host;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -19,6 +20,9 @@ import picocli.CommandLine.Mixin;
         description = "What runs, and what every server says of itself (asked over SQL, not over pgbaton).",
         mixinStandardHelpOptions = true)
 final class StatusCommand implements Runnable {
+
+    /// A first login in a new process takes more than a second on a slow machine.
+    private static final Duration PATIENCE = Duration.ofSeconds(3);
 
     @Mixin
     private FleetChoice choice = new FleetChoice();
@@ -33,7 +37,7 @@ final class StatusCommand implements Runnable {
     }
 
     private static List<List<String>> nodes(Fleet fleet) {
-        Servers servers = fleet.servers();
+        Servers servers = new Servers(fleet.login(), PATIENCE);
         List<List<String>> rows = new ArrayList<>();
         rows.add(List.of("NODE", "SERVER", "TIMELINE", "LSN", "STANDBYS", "AGENT", "PORT"));
         for (NodePlan node : fleet.plan().nodes()) {

@@ -18,4 +18,10 @@ class DemoCheckTest {
         assertThat(DemoCheck.none("rows lost", 1).holds()).isFalse();
         assertThat(DemoCheck.atLeastOne("mails", 0).holds()).isFalse();
     }
+
+    @Test
+    void aTimeAboveTheUsualOneIsMarked() {
+        assertThat(DemoCheck.told("gap", 9_000, 1_000, "ms").slow()).isTrue();
+        assertThat(DemoCheck.told("gap", 900, 1_000, "ms").slow()).isFalse();
+    }
 }
