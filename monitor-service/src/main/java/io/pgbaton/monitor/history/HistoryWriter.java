@@ -53,7 +53,7 @@ public final class HistoryWriter<T> {
         this.stored = rows(metrics, target.name(), "stored");
         this.refused = rows(metrics, target.name(), "refused");
         this.duration = Timer.builder("pgbaton.history.write")
-                .description("Time to write one batch and commit it")
+                .description("Time to decode one batch, write it and commit it")
                 .tag("table", target.name())
                 .register(metrics);
     }
@@ -82,8 +82,7 @@ public final class HistoryWriter<T> {
     }
 
     /// At first without a look at the rows, which may be made while they are written: partitions are there ahead of
-    /// time,
-    /// and hardly ever is a row refused.
+    /// time, and hardly ever is a row refused.
     private boolean attempt(List<T> rows, StoredUpTo.Span read) throws SQLException {
         try {
             return commit(rows, read, target.rows());

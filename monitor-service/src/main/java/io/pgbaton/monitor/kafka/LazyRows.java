@@ -9,8 +9,7 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /// Rows that are made of records when they are first asked for, each once and in their order: so the database writes
-/// the
-/// first ones while the others are read. Who asks how many there are has all of them made. For one thread.
+/// the first ones while the others are read. Who asks how many there are has all of them made. For one thread.
 final class LazyRows<R, T> extends AbstractList<T> {
 
     private final Iterator<R> records;
