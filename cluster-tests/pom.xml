@@ -11,13 +11,18 @@
   <description>The whole system: the rules of the architecture, and real fleets from end to end</description>
 
   <properties>
-    <test.long>**/KilledMonitorsTest.java,**/SwitchoverFaultsTest.java,**/AdoptionTest.java,**/EveryCommandTest.java,**/LeastPrivilegeTest.java,**/UserGuideTest.java</test.long>
+    <test.long>**/KilledMonitorsTest.java,**/SwitchoverFaultsTest.java,**/AdoptionTest.java,**/EveryCommandTest.java,**/LeastPrivilegeTest.java,**/UserGuideTest.java,**/LoginMatrixTest.java</test.long>
   </properties>
 
   <dependencies>
     <dependency>
       <groupId>io.pgbaton</groupId>
       <artifactId>credentials</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.pgbaton</groupId>
+      <artifactId>authority</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

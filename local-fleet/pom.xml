@@ -101,6 +101,10 @@
 
     <!-- For ./sandbox and ./bench alone: optional, so that it does not reach the tests of other modules. -->
     <dependency>
+      <groupId>org.bitbucket.b_c</groupId>
+      <artifactId>jose4j</artifactId>
+    </dependency>
+    <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
       <optional>true</optional>

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.common.http.TestHTTPResource;
 import io.quarkus.test.junit.QuarkusTest;
+import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -14,7 +15,6 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
-import org.jose4j.lang.JoseException;
 import org.junit.jupiter.api.Test;
 
 /// What the tokens of a provider of logins are worth, and for how long.
@@ -31,7 +31,7 @@ class ProviderTokensTest {
 
     private final HttpClient client = HttpClient.newHttpClient();
 
-    private AccessMatrix.Asker member(String group) throws JoseException {
+    private AccessMatrix.Asker member(String group) throws IOException {
         return new AccessMatrix.Asker(client, Optional.of(StandInProvider.token(group, Duration.ofMinutes(10))));
     }
 

@@ -1,0 +1,217 @@
+package io.pgbaton.login;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.pgbaton.architecture.Route;
+import io.pgbaton.contracts.request.Request;
+import io.pgbaton.credentials.access.AccessRole;
+import io.pgbaton.login.SecuredServices.Caller;
+import io.pgbaton.login.SecuredServices.Proof;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/// Role, route and cluster at the failover service and the notifier; the monitor's are in its `AccessMatrixTest`.
+///
+/// The letters of a row are for who has not logged in, then viewer, operator and admin of `orders-*`, then the same
+/// three
+/// of all. A: let in (what he names need not exist), L: login needed, R: refused, H: not there for him, C: let in only
+/// by
+/// a certificate.
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class LoginMatrixTest {
+
+    private static final String SUBSCRIPTION = "{\"to\":{\"topic\":\"ours\"}}";
+
+    private static final List<String> OPERATORS_WISHES = List.of(
+            "'switchover'",
+            "'cancel-switchover'",
+            "'pause','reason':'new disks'",
+            "'resume'",
+            "'acknowledge'",
+            "'follow-upstream','node':2",
+            "'clone-standby','node':2",
+            "'rejoin-node','node':2",
+            "'repeat-view','node':2",
+            "'serve-node','node':2,'action':'RELOAD'",
+            "'serve-node','node':2,'action':'CHECKPOINT'");
+
+    private static final List<String> ADMINS_WISHES = List.of(
+            "'switchover','force':true",
+            "'accept-loss'",
+            "'promote-standby','to':2",
+            "'register-primary','node':1",
+            "'register-node','node':2",
+            "'unregister-node','node':2,'force':false",
+            "'serve-node','node':2,'action':'START'",
+            "'serve-node','node':2,'action':'STOP'",
+            "'serve-node','node':2,'action':'RESTART'");
+
+    private static final String LABEL = "'label-cluster','labels':{'team':'pay'}";
+
+    private static final List<Row> FAILOVER = Stream.of(
+                    Stream.of(
+                            get("/q/health/ready", "AAAAAAA"),
+                            get("/metrics", "LRRRAAA"),
+                            get("/nothing", "LHHHHHH"),
+                            get("/api/v1/ownership", "LAAAAAA"),
+                            get("/api/v1/requests/x1", "LAAAAAA"),
+                            get("/api/v1/credentials/trust", "AAAAAAA"),
+                            post("/api/v1/credentials/join", "AAAAAAA"),
+                            post("/api/v1/credentials/renew", "AAAAAAA"),
+                            post("/api/v1/credentials/token", "LCCCCCC"),
+                            get("/api/v1/credentials/token", "LAAAAAA")),
+                    Stream.of("view", "explanations", "what-if")
+                            .flatMap(what -> Stream.of(
+                                    get("/api/v1/clusters/orders-eu/" + what, "LAAAAAA"),
+                                    get("/api/v1/clusters/billing/" + what, "LHHHAAA"))),
+                    OPERATORS_WISHES.stream().flatMap(wish -> asked(wish, "LRAARAA", "LHHHRAA")),
+                    ADMINS_WISHES.stream().flatMap(wish -> asked(wish, "LRRARRA", "LHHHRRA")),
+                    asked(LABEL, "LRRRRRA", "LHHHRRA"))
+            .flatMap(rows -> rows)
+            .toList();
+
+    private static final List<Row> NOTIFIER = List.of(
+            get("/q/health/ready", "AAAAAAA"),
+            get("/metrics", "LRRRAAA"),
+            get("/nothing", "LHHHHHH"),
+            post("/api/v1/hooks/pagerduty", "AAAAAAA"),
+            post("/api/v1/hooks/slack", "AAAAAAA"),
+            get("/api/v1/deliveries", "LRRRAAA"),
+            get("/api/v1/deliveries?cluster=orders-eu", "LRRRAAA"),
+            post("/api/v1/deliveries/replay", "LRRRRAA"),
+            get("/api/v1/incidents", "LRRRAAA"),
+            post("/api/v1/incidents/x1/acknowledge", "LRRRRAA"),
+            post("/api/v1/incidents/x1/resolve", "LRRRRAA"),
+            get("/api/v1/silences", "LRRRAAA"),
+            post("/api/v1/silences", "LRRRRAA"),
+            post("/api/v1/silences/x1/end", "LRRRRAA"),
+            get("/api/v1/targets", "LRRRAAA"),
+            get("/api/v1/targets/preview", "LRRRRAA"),
+            post("/api/v1/targets/test", "LRRRRAA"),
+            get("/api/v1/subscriptions", "LRRRRAA"),
+            get("/api/v1/subscriptions/schema", "LRRRAAA"),
+            post("/api/v1/subscriptions/check", "LRRRRAA"),
+            new Row("PUT", "/api/v1/subscriptions?dryRun=true", "[]", "LRRRRAA"),
+            new Row("PUT", "/api/v1/subscriptions", "[]", "LRRRRRA"),
+            new Row("PUT", "/api/v1/subscriptions/x1?dryRun=true", SUBSCRIPTION, "LRRRRAA"),
+            new Row("PUT", "/api/v1/subscriptions/x1", SUBSCRIPTION, "LRRRRRA"),
+            new Row("DELETE", "/api/v1/subscriptions/x1?dryRun=true", "", "LRRRRAA"),
+            new Row("DELETE", "/api/v1/subscriptions/x1", "", "LRRRRRA"));
+
+    private record Row(String method, String target, String body, String letters) {
+
+        Route route() {
+            return new Route(method, URI.create(target).getPath().replaceFirst("orders-eu|billing", "x1"));
+        }
+    }
+
+    private final SecuredServices services = new SecuredServices();
+    private URI failover;
+    private URI notifier;
+
+    private static Row get(String target, String letters) {
+        return new Row("GET", target, "", letters);
+    }
+
+    private static Row post(String target, String letters) {
+        return new Row("POST", target, "{}", letters);
+    }
+
+    /// What anything would do, an operator may ask.
+    private static Stream<Row> asked(String wish, String ofOrders, String ofBilling) {
+        return Stream.of(
+                request("orders-eu", wish, false, ofOrders),
+                request("billing", wish, false, ofBilling),
+                request("orders-eu", wish, true, "LRAARAA"),
+                request("billing", wish, true, "LHHHRAA"));
+    }
+
+    private static Row request(String cluster, String wish, boolean dryRun, String letters) {
+        String body = "{'dryRun':%s,'wish':{'type':%s}}".formatted(dryRun, wish).replace('\'', '"');
+        return new Row("POST", "/api/v1/clusters/" + cluster + "/requests", body, letters);
+    }
+
+    @BeforeAll
+    void start() throws Exception {
+        failover = services.failover();
+        notifier = services.notifier();
+        Caller viewer = services.person(Proof.TOKEN, AccessRole.VIEWER, true);
+        await("the notifier's tables")
+                .atMost(Duration.ofMinutes(2))
+                .until(() -> viewer.ask("GET", notifier.resolve("/api/v1/silences"), "")
+                                .statusCode()
+                        == 200);
+    }
+
+    @AfterAll
+    void end() {
+        services.close();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void everybodyGetsWhatHisRoleIsWorthAndNothingElse(Proof proof) throws Exception {
+        List<Caller> callers = new ArrayList<>(List.of(services.stranger()));
+        for (boolean ofAll : List.of(false, true)) {
+            for (AccessRole role : List.of(AccessRole.VIEWER, AccessRole.OPERATOR, AccessRole.ADMIN)) {
+                callers.add(services.person(proof, role, ofAll));
+            }
+        }
+        holds(FAILOVER, failover, callers, proof);
+        holds(NOTIFIER, notifier, callers, proof);
+    }
+
+    private static void holds(List<Row> rows, URI service, List<Caller> callers, Proof proof) {
+        assertThat(rows).allSatisfy(row -> {
+            List<HttpResponse<String>> answers = answers(row, service, callers);
+            String letters = answers.stream().map(LoginMatrixTest::letter).reduce("", String::concat);
+            assertThat(letters)
+                    .as(
+                            "%s",
+                            answers.stream().map(HttpResponse::body).distinct().toList())
+                    .isEqualTo(row.letters().replace('C', proof == Proof.CERTIFICATE ? 'A' : 'R'));
+        });
+    }
+
+    private static List<HttpResponse<String>> answers(Row row, URI service, List<Caller> callers)
+            throws IOException, InterruptedException {
+        List<HttpResponse<String>> answers = new ArrayList<>();
+        for (Caller caller : callers) {
+            answers.add(caller.ask(row.method(), service.resolve(row.target()), row.body()));
+        }
+        return answers;
+    }
+
+    /// A resource has refusals of its own, such as for a signature that is missing: who hears those was let in.
+    private static String letter(HttpResponse<String> answer) {
+        return switch (answer.statusCode()) {
+            case 401 -> answer.body().contains("log in first") ? "L" : "A";
+            case 403 -> "R";
+            case 404 -> answer.body().matches("(?s).*(is known to|there is nothing at).*") ? "H" : "A";
+            default -> answer.statusCode() < 500 ? "A" : "?";
+        };
+    }
+
+    @Test
+    void everyRouteAndEveryWishHasItsRow() {
+        assertThat(FAILOVER).map(Row::route).containsAll(Route.allOf("failover-service"));
+        assertThat(NOTIFIER).map(Row::route).containsAll(Route.allOf("notifier-service"));
+        assertThat(Stream.of(OPERATORS_WISHES, ADMINS_WISHES, List.of(LABEL))
+                        .flatMap(List::stream)
+                        .map(wish -> wish.split(",", -1)[0])
+                        .distinct())
+                .hasSameSizeAs(Request.Wish.class.getPermittedSubclasses());
+    }
+}

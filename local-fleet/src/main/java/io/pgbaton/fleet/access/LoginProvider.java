@@ -1,0 +1,115 @@
+package io.pgbaton.fleet.access;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import io.pgbaton.fleet.FleetException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jose4j.jwk.JsonWebKeySet;
+import org.jose4j.jwk.RsaJsonWebKey;
+import org.jose4j.jwk.RsaJwkGenerator;
+import org.jose4j.jws.AlgorithmIdentifiers;
+import org.jose4j.jws.JsonWebSignature;
+import org.jose4j.lang.JoseException;
+
+/// As much of a provider of logins (OpenID Connect) as tests of its tokens need: its description, its key, and a token
+/// for
+/// whoever asks on loopback. Each role has the groups `ROLE-of-orders`, for `orders-*`, and `ROLE-of-all`.
+public final class LoginProvider implements AutoCloseable {
+
+    /// The setting that has its address.
+    public static final String ADDRESS = "quarkus.oidc.auth-server-url";
+
+    private static final String KEY_ID = "one";
+
+    private final RsaJsonWebKey key;
+    private final HttpServer server;
+
+    /// Started.
+    public LoginProvider() {
+        try {
+            key = RsaJwkGenerator.generateJwk(2048);
+            key.setKeyId(KEY_ID);
+            server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        } catch (IOException | JoseException e) {
+            throw new FleetException("no provider of logins", e);
+        }
+        server.createContext("/keys", exchange -> answer(exchange, new JsonWebKeySet(key).toJson()));
+        server.createContext("/.well-known/openid-configuration", exchange -> answer(exchange, description()));
+        server.createContext("/token/", exchange -> answer(exchange, sign(exchange.getRequestURI())));
+        server.start();
+    }
+
+    public String url() {
+        return "http://127.0.0.1:" + server.getAddress().getPort();
+    }
+
+    /// What has a service believe it.
+    public Map<String, String> settings() {
+        Map<String, String> settings = new HashMap<>(Map.of(
+                ADDRESS,
+                url(),
+                "quarkus.oidc.client-id",
+                "pgbaton",
+                "quarkus.oidc.credentials.secret",
+                "a-secret-of-this-test-and-of-nothing-else"));
+        for (String role : List.of("viewer", "operator", "admin")) {
+            settings.put("pgbaton.security.roles." + role + "-of-orders", role + ":orders-*");
+            settings.put("pgbaton.security.roles." + role + "-of-all", role);
+        }
+        return settings;
+    }
+
+    /// From the provider at `url`, for somebody who is called as his group is.
+    public static String token(String url, String group, Duration life) throws IOException {
+        try (InputStream token = URI.create(url + "/token/" + group + "/" + life.toSeconds())
+                .toURL()
+                .openStream()) {
+            return new String(token.readAllBytes(), StandardCharsets.US_ASCII);
+        }
+    }
+
+    private String description() {
+        return """
+                {"issuer":"%1$s","jwks_uri":"%1$s/keys","authorization_endpoint":"%1$s/ask",
+                 "token_endpoint":"%1$s/token"}""".formatted(url());
+    }
+
+    private String sign(URI asked) throws IOException {
+        String[] words = asked.getPath().split("/", -1);
+        long now = Instant.now().getEpochSecond();
+        JsonWebSignature token = new JsonWebSignature();
+        token.setAlgorithmHeaderValue(AlgorithmIdentifiers.RSA_USING_SHA256);
+        token.setKeyIdHeaderValue(KEY_ID);
+        token.setKey(key.getPrivateKey());
+        token.setPayload("{\"iss\":\"%s\",\"sub\":\"%s\",\"groups\":[\"%s\"],\"iat\":%d,\"exp\":%d}"
+                .formatted(url(), words[2], words[2], now, now + Long.parseLong(words[3])));
+        try {
+            return token.getCompactSerialization();
+        } catch (JoseException e) {
+            throw new IOException(e);
+        }
+    }
+
+    private static void answer(HttpExchange exchange, String text) throws IOException {
+        byte[] body = text.getBytes(StandardCharsets.UTF_8);
+        exchange.getResponseHeaders().set("Content-Type", "application/json");
+        exchange.sendResponseHeaders(200, body.length);
+        exchange.getResponseBody().write(body);
+        exchange.close();
+    }
+
+    @Override
+    public void close() {
+        server.stop(0);
+    }
+}
