@@ -1,7 +1,6 @@
 package io.pgbaton.fleet.bench;
 
 import io.pgbaton.contracts.Topic;
-import io.pgbaton.fleet.FleetException;
 import io.pgbaton.fleet.bench.measure.BenchSetup;
 import io.pgbaton.fleet.bench.measure.Measurement;
 import io.pgbaton.fleet.bench.measure.NewestRow;
@@ -170,26 +169,25 @@ final class FleetBench implements Runnable {
         List<Measurement> figures = new ArrayList<>(calls(monitor, "first page without the database", FIRST_PAGE));
         history.start();
         long back = System.nanoTime();
-        // at less than twice the rate of arrival there is no need to know how much less
+        // at less than twice the rate of arrival there is no need to wait for the end
         Deadline enough = Deadline.in(Duration.ofSeconds(away).plus(LONGEST));
         // by all partitions: the newest row is fresh as soon as the first of them has caught up
         try (Consumer<byte[], byte[]> ends = new KafkaConsumer<>(
                 Map.of(ConsumerConfig.BOOTSTRAP_SERVERS_CONFIG, broker.bootstrapServers()),
                 new ByteArrayDeserializer(),
                 new ByteArrayDeserializer())) {
-            while (heartbeatsSent(ends) - newest.heartbeatsStored() > 3L * clusters * FRESH_SECONDS) {
-                if (enough.passed()) {
-                    throw new FleetException("the history has not caught up in as long as its database was away");
-                }
+            long fresh = 3L * clusters * FRESH_SECONDS;
+            while (heartbeatsSent(ends) - newest.heartbeatsStored() > fresh && !enough.passed()) {
                 pass(1);
             }
+            long end = System.nanoTime();
+            String outcome = enough.passed() ? "not caught up after" : "caught up after";
+            double arrival = (heartbeatsSent(ends) - before) / ((end - stopped) / 1e9);
+            double stored = (newest.heartbeatsStored() - before) / ((end - back) / 1e9);
+            figures.add(new Measurement("heartbeats sent, with the outage", arrival, "a second", 3 * clusters + ""));
+            figures.add(new Measurement(outcome, (end - back) / 1e9, "s", ""));
+            figures.add(new Measurement("stored meanwhile, to the rate of arrival", stored / arrival, "times", "3"));
         }
-        long end = System.nanoTime();
-        double arrival = (newest.heartbeatsStored() - before) / ((end - stopped) / 1e9);
-        figures.add(new Measurement("heartbeats stored, with the outage", arrival, "a second", 3 * clusters + ""));
-        figures.add(new Measurement("caught up after", (end - back) / 1e9, "s", ""));
-        figures.add(new Measurement(
-                "that is, to the rate of arrival", (double) (end - stopped) / (end - back), "times", "3"));
         return figures;
     }
 
