@@ -1,6 +1,7 @@
 package io.pgbaton.fleet.bench;
 
 import io.pgbaton.contracts.Topic;
+import io.pgbaton.fleet.FleetException;
 import io.pgbaton.fleet.bench.measure.BenchSetup;
 import io.pgbaton.fleet.bench.measure.Measurement;
 import io.pgbaton.fleet.bench.measure.NewestRow;
@@ -43,6 +44,7 @@ final class FleetBench implements Runnable {
 
     private static final int CALLS = 100;
     private static final int FRESH_SECONDS = 5;
+    private static final String BEHIND = "not caught up after";
     private static final String FIRST_PAGE = "/api/v1/clusters?limit=100";
     private static final Duration LONGEST = Duration.ofSeconds(20);
     private static final Pattern HEAP =
@@ -95,6 +97,9 @@ final class FleetBench implements Runnable {
                     figures.addAll(catchUp(monitor, history, broker));
                 }
                 bench.show(figures);
+                if (figures.stream().anyMatch(figure -> figure.what().equals(BEHIND))) {
+                    throw new FleetException("the history has not caught up in as long as its database was away");
+                }
             } finally {
                 speakers.destroyForcibly();
             }
@@ -181,7 +186,7 @@ final class FleetBench implements Runnable {
                 pass(1);
             }
             long end = System.nanoTime();
-            String outcome = enough.passed() ? "not caught up after" : "caught up after";
+            String outcome = enough.passed() ? BEHIND : "caught up after";
             double arrival = (heartbeatsSent(ends) - before) / ((end - stopped) / 1e9);
             double stored = (newest.heartbeatsStored() - before) / ((end - back) / 1e9);
             figures.add(new Measurement("heartbeats sent, with the outage", arrival, "a second", 3 * clusters + ""));
