@@ -8,6 +8,7 @@ import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.net.URLConnection;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -22,14 +23,14 @@ import org.jose4j.jws.JsonWebSignature;
 import org.jose4j.lang.JoseException;
 
 /// As much of a provider of logins (OpenID Connect) as tests of its tokens need: its description, its key, and a token
-/// for
-/// whoever asks on loopback. Each role has the groups `ROLE-of-orders`, for `orders-*`, and `ROLE-of-all`.
+/// for whoever asks on loopback. Each role has the groups `ROLE-of-orders`, for `orders-*`, and `ROLE-of-all`.
 public final class LoginProvider implements AutoCloseable {
 
     /// The setting that has its address.
     public static final String ADDRESS = "quarkus.oidc.auth-server-url";
 
     private static final String KEY_ID = "one";
+    private static final int PATIENCE_MILLIS = 60_000;
 
     private final RsaJsonWebKey key;
     private final HttpServer server;
@@ -71,9 +72,12 @@ public final class LoginProvider implements AutoCloseable {
 
     /// From the provider at `url`, for somebody who is called as his group is.
     public static String token(String url, String group, Duration life) throws IOException {
-        try (InputStream token = URI.create(url + "/token/" + group + "/" + life.toSeconds())
+        URLConnection asked = URI.create(url + "/token/" + group + "/" + life.toSeconds())
                 .toURL()
-                .openStream()) {
+                .openConnection();
+        asked.setConnectTimeout(PATIENCE_MILLIS);
+        asked.setReadTimeout(PATIENCE_MILLIS);
+        try (InputStream token = asked.getInputStream()) {
             return new String(token.readAllBytes(), StandardCharsets.US_ASCII);
         }
     }
