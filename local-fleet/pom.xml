@@ -99,11 +99,11 @@
       <artifactId>jackson-databind</artifactId>
     </dependency>
 
-    <!-- For ./sandbox and ./bench alone: optional, so that it does not reach the tests of other modules. -->
     <dependency>
       <groupId>org.bitbucket.b_c</groupId>
       <artifactId>jose4j</artifactId>
     </dependency>
+    <!-- For ./sandbox and ./bench alone: optional, so that it does not reach the tests of other modules. -->
     <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>

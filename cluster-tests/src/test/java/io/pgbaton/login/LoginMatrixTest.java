@@ -25,10 +25,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 /// Role, route and cluster at the failover service and the notifier; the monitor's are in its `AccessMatrixTest`.
 ///
 /// The letters of a row are for who has not logged in, then viewer, operator and admin of `orders-*`, then the same
-/// three
-/// of all. A: let in (what he names need not exist), L: login needed, R: refused, H: not there for him, C: let in only
-/// by
-/// a certificate.
+/// three of all. A: let in (what he names need not exist), L: login needed, R: refused, H: not there for him, C: let in
+/// only by a certificate.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class LoginMatrixTest {
 
