@@ -46,6 +46,7 @@ public record Lsn(long bytes) implements Comparable<Lsn> {
     @Override
     @JsonValue
     public String toString() {
-        return String.format(Locale.ROOT, "%X/%X", bytes >>> 32, bytes & 0xFFFF_FFFFL);
+        // in every heartbeat three times: a format would take longer than all the rest of it
+        return (Long.toHexString(bytes >>> 32) + '/' + Long.toHexString(bytes & 0xFFFF_FFFFL)).toUpperCase(Locale.ROOT);
     }
 }
