@@ -51,7 +51,8 @@ public record NodePicture(
     }
 
     NodePicture describedAs(NodeDescribed now, Instant at) {
-        return new NodePicture(node, now, last, heard, described.and(now, at));
+        NodeDescribed kept = description == null ? now : KeptParts.of(now, description);
+        return new NodePicture(node, kept, last, heard, described.and(now, at));
     }
 
     /// Only what agents said whose `boot` counts, in this picture or else in `other`.

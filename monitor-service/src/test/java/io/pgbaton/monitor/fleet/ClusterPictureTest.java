@@ -12,12 +12,14 @@ import io.pgbaton.contracts.report.Copying;
 import io.pgbaton.contracts.report.Heartbeat;
 import io.pgbaton.contracts.report.NodeDescribed;
 import io.pgbaton.contracts.report.ServerState;
+import io.pgbaton.contracts.vitals.ServerVitals;
 import io.pgbaton.monitor.diagnose.Diagnosis;
 import io.pgbaton.monitor.fixture.Node;
 import io.pgbaton.monitor.fixture.Views;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class ClusterPictureTest {
@@ -38,6 +40,28 @@ class ClusterPictureTest {
 
         assertThat(StatusText.of(now, N1.id())).isEqualTo("* running");
         assertThat(StatusText.of(now, N2.id())).isEqualTo("  running");
+    }
+
+    @Test
+    void aDescriptionIsTheLastOneWhateverItSharesWithTheOneBefore() {
+        ClusterPicture first = running.with(N1.described(vitals(900, "100"), NOW), NOW);
+
+        for (ServerVitals next : List.of(vitals(800, "100"), vitals(800, "200"))) {
+            NodeDescribed said = N1.described(next, NOW.plusSeconds(10));
+            assertThat(first.with(said, NOW).at(NOW).node(N1.id()).description())
+                    .isEqualTo(said);
+        }
+        assertThat(first.with(N1.described(), NOW).at(NOW).node(N1.id()).description())
+                .isEqualTo(N1.described());
+    }
+
+    private static ServerVitals vitals(long free, String connections) {
+        return new ServerVitals(
+                List.of(new ServerVitals.Volume("data", free, 1_000)),
+                List.of(),
+                null,
+                new ServerVitals.Ages(free, 0),
+                Map.of("max_connections", connections));
     }
 
     @Test
