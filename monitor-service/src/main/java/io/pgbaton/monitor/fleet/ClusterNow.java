@@ -18,8 +18,29 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// A cluster's picture looked at in one instant: what the checks read, with `asOf` as their only clock and
-/// `limits` as what is too much.
-public record ClusterNow(ClusterPicture picture, Instant asOf, FindingLimits limits) {
+/// `limits` as what is too much. Who is there, and who of them serves, is worked out once: thirty checks ask for it.
+public final class ClusterNow {
+
+    private final ClusterPicture picture;
+    private final Instant asOf;
+    private final FindingLimits limits;
+    // lists that never change: two threads at most make an equal one each
+    private @Nullable List<NodeId> nodes;
+    private @Nullable List<NodeId> servers;
+
+    ClusterNow(ClusterPicture picture, Instant asOf, FindingLimits limits) {
+        this.picture = picture;
+        this.asOf = asOf;
+        this.limits = limits;
+    }
+
+    public ClusterPicture picture() {
+        return picture;
+    }
+
+    public Instant asOf() {
+        return asOf;
+    }
 
     public ClusterView view() {
         return picture.view();
@@ -27,6 +48,15 @@ public record ClusterNow(ClusterPicture picture, Instant asOf, FindingLimits lim
 
     /// Registered nodes and those that only speak, by number.
     public List<NodeId> nodes() {
+        List<NodeId> known = nodes;
+        if (known == null) {
+            known = findNodes();
+            nodes = known;
+        }
+        return known;
+    }
+
+    private List<NodeId> findNodes() {
         List<NodeId> heard = picture.nodes().ids();
         List<ClusterView.Member> members = view().members();
         if (heard.size() == members.size()
@@ -102,10 +132,15 @@ public record ClusterNow(ClusterPicture picture, Instant asOf, FindingLimits lim
 
     /// Registered nodes whose own server speaks at the moment.
     public List<NodeId> servers() {
-        return view().members().stream()
-                .map(ClusterView.Member::node)
-                .filter(node -> isFresh(node) && !isForeign(node) && !isWitness(node))
-                .toList();
+        List<NodeId> known = servers;
+        if (known == null) {
+            known = view().members().stream()
+                    .map(ClusterView.Member::node)
+                    .filter(node -> isFresh(node) && !isForeign(node) && !isWitness(node))
+                    .toList();
+            servers = known;
+        }
+        return known;
     }
 
     /// What matters in the long run of a server that answers; empty while its node is silent.
