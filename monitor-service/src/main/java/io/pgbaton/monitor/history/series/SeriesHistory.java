@@ -26,7 +26,7 @@ public class SeriesHistory {
     private static final long HOUR = 3_600;
 
     private static final String LAGS = """
-            SELECT standby_node_id, primary_node_id, floor(extract(epoch FROM %1$s) / ?)::bigint * ?,
+            SELECT standby_node_id, primary_node_id, floor(date_part('epoch', %1$s) / ?)::bigint * ?,
                    max(coalesce(replication_lag%2$s, 0) + coalesce(apply_lag%2$s, 0)), max(apply_lag%2$s),
                    (max(last_wal_standby_location) - '0/0')::bigint, (max(last_wal_primary_location) - '0/0')::bigint
               FROM %3$s
@@ -41,7 +41,7 @@ public class SeriesHistory {
     private static final String HOURS = LAGS.formatted("since", "_max", "repmgr.lag_by_hour");
 
     private static final String DISKS = """
-            SELECT node_id, floor(extract(epoch FROM at) / ?)::bigint * ?, min(disk_free), max(disk_size), max(retained_wal)
+            SELECT node_id, floor(date_part('epoch', at) / ?)::bigint * ?, min(disk_free), max(disk_size), max(retained_wal)
               FROM repmgr.server_samples
              WHERE cluster = ? AND at >= ? AND at < ?
              GROUP BY 1, 2
@@ -84,7 +84,8 @@ public class SeriesHistory {
         if (span.stepSeconds() >= HOUR || span.from().isBefore(Partitions.wholeSince(connection, TimedTable.MINUTES))) {
             return HOUR;
         }
-        return span.from().isBefore(Partitions.wholeSince(connection, TimedTable.SAMPLES))
+        return span.stepSeconds() >= MINUTE
+                        || span.from().isBefore(Partitions.wholeSince(connection, TimedTable.SAMPLES))
                         || !Partitions.isIndexed(connection, span.to())
                 ? MINUTE
                 : 1;
