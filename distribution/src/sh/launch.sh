@@ -46,8 +46,9 @@ install a JDK 25 or set JAVA_HOME to one"
 
 # The JVM refuses two collectors, so ours steps back when PGBATON_JAVA_OPTS names one. Who gives a program a gigabyte or
 # more has a large fleet: one thread alone would have everything wait for most of a second while it tidies that up. Each second
-# a new picture of every node takes the place of the last one, and all that is new must be copied while everybody waits: little
-# at a time, so that who asks for a page does not notice. Regions of 4 MiB take the lists of a large fleet as they take the rest.
+# a new picture of every node takes the place of the last one, and all that is new must be copied while everybody waits. Part
+# of that is the same however soon the next pause comes: shorter ones would be many more, and take a quarter of the monitor's
+# processor time. Regions of 4 MiB take the lists of a large fleet as they take the rest.
 choose_collector() {
     collector=-XX:+UseSerialGC
     for option in ${PGBATON_JAVA_OPTS:-}; do
@@ -57,7 +58,7 @@ choose_collector() {
                 return
                 ;;
             -Xmx*[gG] | -Xmx[1-9][0-9][0-9][0-9]*[mM])
-                collector="-XX:+UseG1GC -XX:MaxGCPauseMillis=25 -XX:G1HeapRegionSize=4m"
+                collector="-XX:+UseG1GC -XX:MaxGCPauseMillis=100 -XX:G1HeapRegionSize=4m"
                 ;;
         esac
     done
