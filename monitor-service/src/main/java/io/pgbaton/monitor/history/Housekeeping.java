@@ -49,6 +49,7 @@ class Housekeeping {
         every(1, TimeUnit.SECONDS, this::register);
         every(5, TimeUnit.SECONDS, this::rollUp);
         every(30, TimeUnit.SECONDS, () -> servers.follow(fleet.now(), fleet.instant()));
+        every(30, TimeUnit.SECONDS, () -> retention.expect(fleet.now(), fleet.instant()));
         every(5, TimeUnit.MINUTES, () -> retention.makeAhead(fleet.instant()));
         every(10, TimeUnit.MINUTES, () -> retention.drop(fleet.instant()));
     }

@@ -1,5 +1,7 @@
 package io.pgbaton.monitor.history;
 
+import io.pgbaton.contracts.report.Role;
+import io.pgbaton.monitor.fleet.ClusterNow;
 import io.pgbaton.monitor.history.keep.Partitions;
 import io.pgbaton.monitor.history.keep.TimedTable;
 import io.pgbaton.monitor.history.table.HistoryDatabase;
@@ -18,6 +20,8 @@ import java.util.stream.Stream;
 final class Retention {
 
     private static final Duration SHORTEST = Duration.ofHours(2);
+    /// One node that names a shorter interval does not make a fleet large.
+    private static final long SHORTEST_INTERVAL_MILLIS = 50;
 
     private final HistoryDatabase database;
     private final Partitions partitions;
@@ -63,6 +67,21 @@ final class Retention {
             return next.size();
         });
         partitions.note(next);
+    }
+
+    /// Has the partitions ready for as many samples as the standbys of this fleet give.
+    void expect(List<ClusterNow> fleet, Instant now) throws SQLException {
+        double aSecond = fleet.stream()
+                .flatMap(cluster -> cluster.picture().nodes().all().stream())
+                .filter(node -> node.isFresh(now) && node.serves(Role.STANDBY))
+                .flatMap(node -> node.heartbeat().stream())
+                .mapToDouble(said ->
+                        1_000.0 / Math.max(SHORTEST_INTERVAL_MILLIS, said.beat().intervalMillis()))
+                .sum();
+        database.transact(connection -> {
+            Partitions.expectSamples(connection, aSecond, now);
+            return 0;
+        });
     }
 
     /// `own` is the time here. The database's counts when it is earlier: one clock that is years ahead must not take

@@ -9,11 +9,17 @@ import io.pgbaton.contracts.fleet.HistorySample;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.id.Lsn;
 import io.pgbaton.contracts.id.NodeId;
+import io.pgbaton.contracts.id.Term;
+import io.pgbaton.contracts.report.Heartbeat;
+import io.pgbaton.contracts.report.Role;
+import io.pgbaton.contracts.report.ServerState;
 import io.pgbaton.contracts.vitals.ServerVitals;
 import io.pgbaton.fleet.junit.RealPostgres;
 import io.pgbaton.fleet.postgres.PostgresServer;
 import io.pgbaton.monitor.fixture.Node;
+import io.pgbaton.monitor.fixture.QuietHistory;
 import io.pgbaton.monitor.fixture.Views;
+import io.pgbaton.monitor.fleet.ClusterNow;
 import io.pgbaton.monitor.fleet.ClusterPicture;
 import io.pgbaton.monitor.fleet.EventFilter;
 import io.pgbaton.monitor.history.keep.Partitions;
@@ -26,6 +32,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -82,10 +89,27 @@ class KeptHistoryTest {
         });
     }
 
-    private void rollUp() throws SQLException {
-        while (database.transact(RollUps::next)) {
-            // the next one
-        }
+    @Test
+    void aMinuteThatStillGetsRowsIsNotRolledUpYet() throws Exception {
+        Instant before = hour.minus(Duration.ofHours(2));
+        history.storeSamples(List.of(sample(before, 10), sample(before.plusSeconds(60), 20)), Span.NONE);
+        QuietHistory.lastRowsCame(database, "-5 minutes");
+        history.storeSamples(List.of(sample(before.plusSeconds(70), 30)), Span.NONE);
+        String minutes = "SELECT string_agg(samples::text, ' ' ORDER BY since) FROM repmgr.lag_by_minute";
+
+        // one transaction, in which the clock stands still
+        database.transact(connection -> {
+            try (var statement = connection.createStatement()) {
+                statement.execute("UPDATE repmgr.rollups_due SET noted = now() WHERE noted > now() - interval '4 min'");
+            }
+            return RollUps.next(connection) && RollUps.next(connection);
+        });
+        assertThat(query(minutes)).isEqualTo("1");
+        assertThat(query("SELECT count(*) FROM repmgr.lag_by_hour")).isEqualTo("0");
+
+        QuietHistory.lastRowsCame(database, "1 year");
+        database.transact(RollUps::next);
+        assertThat(query(minutes)).as("though the clock was wrong").isEqualTo("1 2");
     }
 
     @Test
@@ -118,7 +142,7 @@ class KeptHistoryTest {
                 List.of(sample(before, 10), sample(before.plusSeconds(20), 70), sample(before.plusSeconds(59), 40)),
                 Span.NONE);
         history.storeSamples(List.of(sample(before.plusSeconds(60), 400)), Span.NONE);
-        rollUp();
+        QuietHistory.rollUp(database);
         String minute = "SELECT concat_ws(',', samples, replication_lag_min, replication_lag_max, replication_lag_avg,"
                 + " replication_lag_last, primary_node_id) FROM repmgr.lag_by_";
 
@@ -126,7 +150,7 @@ class KeptHistoryTest {
         assertThat(query(minute + "hour")).isEqualTo("4,10,400,130,400,1");
 
         history.storeSamples(List.of(sample(before.plusSeconds(30), 1_000)), Span.NONE);
-        rollUp();
+        QuietHistory.rollUp(database);
 
         assertThat(query(minute + "minute WHERE since = '" + before + "'")).isEqualTo("4,10,1000,280,40,1");
         assertThat(query(minute + "hour")).startsWith("5,10,1000,");
@@ -142,7 +166,7 @@ class KeptHistoryTest {
                         .toList(),
                 Span.NONE);
         history.storeSamples(List.of(sample(hour, 5)), Span.NONE);
-        rollUp();
+        QuietHistory.rollUp(database);
         assertThat(query("SELECT count(*) FROM repmgr.monitoring_history")).isEqualTo("241");
 
         Retention retention = new Retention(database, partitions, Map.of(TimedTable.SAMPLES, Duration.ofHours(6)));
@@ -198,6 +222,37 @@ class KeptHistoryTest {
         boolean isIndexed =
                 database.transact(connection -> Partitions.isIndexed(connection, hour.plus(Duration.ofHours(1))));
         assertThat(isIndexed).isFalse();
+    }
+
+    @Test
+    void aNewHistoryGivesUpItsIndexByClusterOnceTheFleetIsSeenToBeLarge() throws Exception {
+        Retention retention = new Retention(database, partitions, Map.of());
+        retention.makeAhead(hour);
+
+        retention.expect(standbys(1_000), hour);
+        assertThat(indexed()).containsExactly(true, true);
+
+        retention.expect(standbys(4_000), hour.plus(Duration.ofMinutes(1)));
+        assertThat(indexed()).as("those that are silent give no samples").containsExactly(true, true);
+
+        retention.expect(standbys(4_000), hour);
+        assertThat(indexed()).containsExactly(false, false);
+    }
+
+    /// Each speaks twice a second, and did at the beginning of the hour.
+    private List<ClusterNow> standbys(int count) {
+        Heartbeat.Server server = new Heartbeat.Server(ServerState.RUNNING, Role.STANDBY, null, null, null);
+        Heartbeat.Standing standing = new Heartbeat.Standing(Term.NONE, Term.NONE, Term.NONE, 0);
+        Heartbeat said = new Heartbeat(ORDERS, new NodeId(2), new Heartbeat.Beat("boot", 1, 500), standing, server);
+        return Collections.nCopies(
+                count, ClusterPicture.unknown(ORDERS).with(said, hour).at(hour));
+    }
+
+    /// This hour's samples, and the next one's.
+    private List<Boolean> indexed() throws SQLException {
+        return database.transact(connection -> List.of(
+                Partitions.isIndexed(connection, hour),
+                Partitions.isIndexed(connection, hour.plus(Duration.ofHours(1)))));
     }
 
     /// Whoever gets less than he asked for takes them for the last ones.

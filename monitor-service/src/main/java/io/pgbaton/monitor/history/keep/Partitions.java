@@ -25,6 +25,7 @@ public final class Partitions {
     private static final long INDEXED_BYTES = 2L << 30;
 
     private static final long HOUR_SECONDS = 3_600;
+    private static final long SAMPLE_BYTES = 100;
 
     private final Set<TimedTable.Slice> known = ConcurrentHashMap.newKeySet();
 
@@ -70,6 +71,20 @@ public final class Partitions {
                 size.next();
                 return size.getLong(1) < INDEXED_BYTES;
             }
+        }
+    }
+
+    /// Takes the index by cluster from the samples of this hour and the next, when so many come in a second that they
+    /// will be large. The hours before do not tell that of a new history, or of a fleet that has just grown.
+    public static void expectSamples(Connection connection, double aSecond, Instant now) throws SQLException {
+        if (aSecond * HOUR_SECONDS * SAMPLE_BYTES < INDEXED_BYTES) {
+            return;
+        }
+        // who writes must not wait behind this for long
+        execute(connection, "SET LOCAL lock_timeout = '2s'");
+        TimedTable.Slice current = TimedTable.SAMPLES.at(now);
+        for (TimedTable.Slice slice : List.of(current, current.next())) {
+            execute(connection, "DROP INDEX IF EXISTS repmgr." + slice.name() + "_cluster_last_monitor_time_idx");
         }
     }
 

@@ -24,18 +24,19 @@ public final class RollUps {
              ON CONFLICT (cluster, standby_node_id, since) DO UPDATE SET (%s) = ROW (%s)
             """.formatted(COLUMNS, "EXCLUDED." + COLUMNS.replace(", ", ", EXCLUDED."));
 
-    /// The newest row of a group is the largest array that begins with its time: no sorting.
+    /// The newest row of a group is the largest array that begins with its time: no sorting. Times are `date_part`'s
+    /// seconds, since `extract` makes a `numeric` and `date_trunc` looks its zone up, for each of a million rows.
     private static final String MINUTE = """
             INSERT INTO repmgr.lag_by_minute (%s)
-            SELECT cluster, standby_node_id, minute, newest[2], samples, applied, primary_at, standby_at,
+            SELECT cluster, standby_node_id, to_timestamp(minute * 60), newest[2], samples, applied, primary_at, standby_at,
                    replication_min, replication_max, replication_avg, newest[3], apply_min, apply_max, apply_avg, newest[4]
-              FROM (SELECT cluster, standby_node_id, date_trunc('minute', last_monitor_time, 'UTC') AS minute,
+              FROM (SELECT cluster, standby_node_id, floor(date_part('epoch', last_monitor_time) / 60) AS minute,
                            count(*) AS samples, max(last_apply_time) AS applied,
                            max(last_wal_primary_location) AS primary_at, max(last_wal_standby_location) AS standby_at,
                            min(replication_lag) AS replication_min, max(replication_lag) AS replication_max,
                            avg(replication_lag)::bigint AS replication_avg,
                            min(apply_lag) AS apply_min, max(apply_lag) AS apply_max, avg(apply_lag)::bigint AS apply_avg,
-                           max(ARRAY[(extract(epoch FROM last_monitor_time) * 1000)::bigint, primary_node_id,
+                           max(ARRAY[(date_part('epoch', last_monitor_time) * 1000)::bigint, primary_node_id,
                                      replication_lag, apply_lag]) AS newest
                       FROM (SELECT * FROM repmgr.samples UNION ALL SELECT * FROM repmgr.samples_before) AS s
                      WHERE last_monitor_time >= ? AND last_monitor_time < ?
@@ -74,7 +75,7 @@ public final class RollUps {
         }
     }
 
-    /// Rolls up the newest minutes, or the newest hour, that are over and have new rows; false when there are
+    /// Rolls up the newest minutes, or the newest hour, that are over and have had new rows; false when there are
     /// none, or another monitor is at it. Who writes rows meanwhile leaves a note of his own, so that nothing
     /// is missed.
     public static boolean next(Connection connection) throws SQLException {
@@ -115,27 +116,28 @@ public final class RollUps {
 
     private record Due(OffsetDateTime first, OffsetDateTime last) {}
 
-    /// The newest, and with it those of ten minutes: after an outage there are many.
+    /// The newest, and with it those of ten minutes: after an outage there are many. Each has been over for
+    /// `grace`, and without new rows for as long: else a history that catches up would have its minutes made
+    /// again and again. A note from the future is of a clock that was wrong.
     private static Optional<Due> takeDue(Connection connection, String span, String grace) throws SQLException {
         String sql = """
-                WITH newest AS (SELECT max(since) AS since FROM repmgr.rollups_due
-                                 WHERE span = ?::interval AND since + span < now() - ?::interval),
-                     taken AS (DELETE FROM repmgr.rollups_due AS d USING newest AS n
-                                WHERE d.span = ?::interval AND d.since BETWEEN n.since - interval '9 minutes' AND n.since
+                WITH quiet AS (SELECT since FROM repmgr.rollups_due
+                                WHERE span = interval '%1$s' AND since + span < now() - interval '%2$s'
+                                GROUP BY since
+                               HAVING max(noted) NOT BETWEEN now() - interval '%2$s' AND now() + interval '%2$s'),
+                     taken AS (DELETE FROM repmgr.rollups_due AS d USING quiet AS q
+                                WHERE d.span = interval '%1$s' AND d.since = q.since
+                                  AND q.since >= (SELECT max(since) FROM quiet) - interval '9 minutes'
                                 RETURNING d.since)
                 SELECT min(since), max(since) FROM taken
-                """;
-        try (PreparedStatement delete = connection.prepareStatement(sql)) {
-            delete.setString(1, span);
-            delete.setString(2, grace);
-            delete.setString(3, span);
-            try (ResultSet row = delete.executeQuery()) {
-                row.next();
-                OffsetDateTime first = row.getObject(1, OffsetDateTime.class);
-                return first == null
-                        ? Optional.empty()
-                        : Optional.of(new Due(first, row.getObject(2, OffsetDateTime.class)));
-            }
+                """.formatted(span, grace);
+        try (Statement delete = connection.createStatement();
+                ResultSet row = delete.executeQuery(sql)) {
+            row.next();
+            OffsetDateTime first = row.getObject(1, OffsetDateTime.class);
+            return first == null
+                    ? Optional.empty()
+                    : Optional.of(new Due(first, row.getObject(2, OffsetDateTime.class)));
         }
     }
 
@@ -153,7 +155,10 @@ public final class RollUps {
             Connection connection, String sql, TimedTable table, OffsetDateTime from, OffsetDateTime to)
             throws SQLException {
         Partitions.make(connection, List.of(table.at(from.toInstant()), table.at(to.toInstant())));
-        try (PreparedStatement insert = connection.prepareStatement(sql)) {
+        try (Statement settings = connection.createStatement();
+                PreparedStatement insert = connection.prepareStatement(sql)) {
+            // the groups of ten thousand clusters do not fit into the usual 4 MB
+            settings.execute("SET LOCAL work_mem = '64MB'");
             insert.setObject(1, from);
             insert.setObject(2, to);
             insert.executeUpdate();
