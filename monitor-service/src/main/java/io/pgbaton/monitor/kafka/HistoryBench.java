@@ -36,6 +36,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.common.TopicPartition;
@@ -180,29 +182,41 @@ public final class HistoryBench {
         }
     }
 
+    /// Kafka's client copies the records out of what it fetched one partition after the other: so they stand in
+    /// memory in the order in which they are read.
     private static ConsumerRecords<byte[], byte[]> polled(int from, int to) {
-        String topic = Topic.HEARTBEATS.topicName();
+        Map<Integer, List<Fetched>> fetched =
+                IntStream.range(from, to).mapToObj(Fetched::of).collect(Collectors.groupingBy(Fetched::partition));
         Map<TopicPartition, List<ConsumerRecord<byte[], byte[]>>> records = new HashMap<>();
-        for (int row = from; row < to; row++) {
-            Heartbeat heartbeat = heartbeat(row);
-            byte[] key = heartbeat.cluster().name().getBytes(StandardCharsets.UTF_8);
-            byte[] value = JsonCodec.write(heartbeat);
-            int partition = new Placement(Topic.DEFAULT_PARTITIONS).partitionOf(key);
-            records.computeIfAbsent(new TopicPartition(topic, partition), _ -> new ArrayList<>())
-                    .add(new ConsumerRecord<>(
-                            topic,
-                            partition,
-                            row,
-                            at(row).toEpochMilli(),
-                            TimestampType.LOG_APPEND_TIME,
-                            key.length,
-                            value.length,
-                            key,
-                            value,
-                            new RecordHeaders(),
-                            Optional.empty()));
-        }
+        fetched.forEach((partition, all) -> records.put(
+                new TopicPartition(Topic.HEARTBEATS.topicName(), partition),
+                all.stream().map(Fetched::record).toList()));
         return new ConsumerRecords<>(records, Map.of());
+    }
+
+    private record Fetched(int row, int partition, String key, String value) {
+
+        static Fetched of(int row) {
+            Heartbeat heartbeat = heartbeat(row);
+            String key = heartbeat.cluster().name();
+            int partition = new Placement(Topic.DEFAULT_PARTITIONS).partitionOf(key.getBytes(StandardCharsets.UTF_8));
+            return new Fetched(row, partition, key, new String(JsonCodec.write(heartbeat), StandardCharsets.UTF_8));
+        }
+
+        ConsumerRecord<byte[], byte[]> record() {
+            return new ConsumerRecord<>(
+                    Topic.HEARTBEATS.topicName(),
+                    partition,
+                    row,
+                    at(row).toEpochMilli(),
+                    TimestampType.LOG_APPEND_TIME,
+                    key.length(),
+                    value.length(),
+                    key.getBytes(StandardCharsets.UTF_8),
+                    value.getBytes(StandardCharsets.UTF_8),
+                    new RecordHeaders(),
+                    Optional.empty());
+        }
     }
 
     private static Instant at(int row) {
