@@ -20,6 +20,7 @@ final class PostCounter implements AutoCloseable {
 
     private final ServerSocket server;
     private long posts;
+    private long awaited;
 
     PostCounter() {
         try {
@@ -81,8 +82,10 @@ final class PostCounter implements AutoCloseable {
     }
 
     private synchronized void count() {
-        posts++;
-        notifyAll();
+        // not at each one: nobody waits while the bare loop runs, which would be spared that
+        if (++posts == awaited) {
+            notifyAll();
+        }
     }
 
     synchronized long posts() {
@@ -92,6 +95,7 @@ final class PostCounter implements AutoCloseable {
     /// False when there are not as many within `patience`.
     synchronized boolean await(long wanted, Duration patience) throws InterruptedException {
         long end = System.nanoTime() + patience.toNanos();
+        awaited = wanted;
         while (posts < wanted && System.nanoTime() < end) {
             wait(100);
         }
