@@ -8,6 +8,7 @@ import io.pgbaton.fleet.bench.measure.BenchSetup;
 import io.pgbaton.fleet.bench.measure.Measurement;
 import io.pgbaton.fleet.postgres.PostgresServer;
 import io.pgbaton.fleet.process.ExternalCommand;
+import io.pgbaton.fleet.process.Teardown;
 import io.pgbaton.fleet.programs.Installation;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -40,7 +41,8 @@ final class CopyBench implements Runnable {
     public void run() {
         Installation installation = Installation.find();
         Path monitor = installation.distribution().resolve("lib").resolve("monitor");
-        try (PostgresServer server = PostgresServer.running()) {
+        try (Teardown teardown = Teardown.begin()) {
+            PostgresServer server = teardown.of(PostgresServer.running(), PostgresServer::close);
             String line = ExternalCommand.run(
                     PATIENCE.plusSeconds(seconds),
                     List.of(

@@ -11,6 +11,7 @@ import io.pgbaton.fleet.postgres.PostgresServer;
 import io.pgbaton.fleet.postgres.StopMode;
 import io.pgbaton.fleet.process.Deadline;
 import io.pgbaton.fleet.process.Folders;
+import io.pgbaton.fleet.process.Teardown;
 import io.pgbaton.fleet.programs.Installation;
 import io.pgbaton.fleet.simulated.MonitorProcess;
 import io.pgbaton.fleet.simulated.SimulatedDay;
@@ -83,25 +84,26 @@ final class FleetBench implements Runnable {
     @Override
     public void run() {
         Installation installation = Installation.find();
-        try (KafkaBroker broker = KafkaBroker.startIn(Folders.temporary("bench-bus"));
-                PostgresServer history = PostgresServer.in(Folders.temporary("bench-history"))) {
+        try (Teardown teardown = Teardown.begin()) {
+            Path folder = teardown.of(Folders.temporary("bench"), Folders::delete);
+            KafkaBroker broker = teardown.of(KafkaBroker.startIn(folder.resolve("kafka")), KafkaBroker::close);
+            PostgresServer history = teardown.of(PostgresServer.in(folder.resolve("history")), PostgresServer::close);
             KafkaTopics.createAll(broker, Topic.DEFAULT_PARTITIONS);
             history.initdb("shared_buffers = '256MB'", "max_wal_size = '4GB'");
             history.start();
-            Process speakers = speakers(broker.bootstrapServers());
-            try (MonitorProcess monitor = new MonitorProcess(
-                    installation, broker.bootstrapServers(), history, ("-Xmx" + heap + " " + options).strip())) {
-                monitor.awaitReady();
-                List<Measurement> figures = measure(monitor, history);
-                if (away > 0) {
-                    figures.addAll(catchUp(monitor, history, broker));
-                }
-                bench.show(figures);
-                if (figures.stream().anyMatch(figure -> figure.what().equals(BEHIND))) {
-                    throw new FleetException("the history has not caught up in as long as its database was away");
-                }
-            } finally {
-                speakers.destroyForcibly();
+            teardown.of(speakers(broker.bootstrapServers()), Process::destroyForcibly);
+            MonitorProcess monitor = teardown.of(
+                    new MonitorProcess(
+                            installation, broker.bootstrapServers(), history, ("-Xmx" + heap + " " + options).strip()),
+                    MonitorProcess::close);
+            monitor.awaitReady();
+            List<Measurement> figures = measure(monitor, history);
+            if (away > 0) {
+                figures.addAll(catchUp(monitor, history, broker));
+            }
+            bench.show(figures);
+            if (figures.stream().anyMatch(figure -> figure.what().equals(BEHIND))) {
+                throw new FleetException("the history has not caught up in as long as its database was away");
             }
         }
     }

@@ -9,6 +9,7 @@ import io.pgbaton.fleet.postgres.PostgresServer;
 import io.pgbaton.fleet.process.ExternalCommand;
 import io.pgbaton.fleet.process.Folders;
 import io.pgbaton.fleet.process.FreePort;
+import io.pgbaton.fleet.process.Teardown;
 import io.pgbaton.fleet.programs.Installation;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -45,25 +46,25 @@ public final class NotifyBench implements Runnable {
     @Override
     public void run() {
         Installation installation = Installation.find();
-        Path folder = Folders.temporary("notify");
-        try (KafkaBroker broker = KafkaBroker.startIn(folder.resolve("kafka"));
-                PostgresServer postgres = PostgresServer.running("shared_buffers = '128MB'", "wal_log_hints = off");
-                NotifierLoad load = new NotifierLoad(broker.bootstrapServers())) {
+        try (Teardown teardown = Teardown.begin()) {
+            Path folder = teardown.of(Folders.temporary("notify"), Folders::delete);
+            KafkaBroker broker = teardown.of(KafkaBroker.startIn(folder.resolve("kafka")), KafkaBroker::close);
+            PostgresServer postgres = teardown.of(
+                    PostgresServer.running("shared_buffers = '128MB'", "wal_log_hints = off"), PostgresServer::close);
+            NotifierLoad load = teardown.of(new NotifierLoad(broker.bootstrapServers()), NotifierLoad::close);
             KafkaTopics.createAll(broker, PARTITIONS);
-            Process notifier = start(installation, folder, configuration(folder, load, broker, postgres));
+            teardown.of(
+                    start(installation, folder, configuration(folder, load, broker, postgres)),
+                    notifier -> notifier.destroyForcibly().onExit().join());
             try {
                 bench.show(measure(installation, load));
             } catch (FleetException e) {
                 throw new FleetException(e.getMessage() + "\n" + Folders.lastLinesOf(folder.resolve(LOG), 10), e);
-            } finally {
-                notifier.destroyForcibly().onExit().join();
             }
         } catch (IOException e) {
-            throw new FleetException("cannot write below " + folder, e);
+            throw new FleetException("cannot start a notifier: " + e.getMessage(), e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-        } finally {
-            Folders.delete(folder);
         }
     }
 
