@@ -78,10 +78,17 @@ final class Retention {
                 .mapToDouble(said ->
                         1_000.0 / Math.max(SHORTEST_INTERVAL_MILLIS, said.beat().intervalMillis()))
                 .sum();
-        database.transact(connection -> {
-            Partitions.expectSamples(connection, aSecond, now);
-            return 0;
-        });
+        if (!Partitions.areTooManyToIndex(aSecond)) {
+            return;
+        }
+        TimedTable.Slice current = TimedTable.SAMPLES.at(now);
+        // the hour before gets what the bus still has
+        for (TimedTable.Slice hour : List.of(current.next(), current, current.previous())) {
+            database.transact(connection -> {
+                Partitions.dropIndex(connection, hour);
+                return 0;
+            });
+        }
     }
 
     /// `own` is the time here. The database's counts when it is earlier: one clock that is years ahead must not take

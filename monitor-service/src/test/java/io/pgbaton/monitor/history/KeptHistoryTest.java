@@ -235,6 +235,15 @@ class KeptHistoryTest {
         retention.expect(standbys(4_000), hour.plus(Duration.ofMinutes(1)));
         assertThat(indexed()).as("those that are silent give no samples").containsExactly(true, true);
 
+        try (var dump = source.getConnection();
+                var statement = dump.createStatement()) {
+            dump.setAutoCommit(false);
+            statement.execute(
+                    "SELECT FROM repmgr." + TimedTable.SAMPLES.at(hour).name());
+            retention.expect(standbys(4_000), hour);
+            assertThat(indexed()).as("while somebody reads this hour").containsExactly(true, false);
+        }
+
         retention.expect(standbys(4_000), hour);
         assertThat(indexed()).containsExactly(false, false);
     }

@@ -74,18 +74,23 @@ public final class Partitions {
         }
     }
 
-    /// Takes the index by cluster from the samples of this hour and the next, when so many come in a second that they
-    /// will be large. The hours before do not tell that of a new history, or of a fleet that has just grown.
-    public static void expectSamples(Connection connection, double aSecond, Instant now) throws SQLException {
-        if (aSecond * HOUR_SECONDS * SAMPLE_BYTES < INDEXED_BYTES) {
-            return;
-        }
-        // who writes must not wait behind this for long
-        execute(connection, "SET LOCAL lock_timeout = '2s'");
-        TimedTable.Slice current = TimedTable.SAMPLES.at(now);
-        for (TimedTable.Slice slice : List.of(current, current.next())) {
-            execute(connection, "DROP INDEX IF EXISTS repmgr." + slice.name() + "_cluster_last_monitor_time_idx");
-        }
+    /// Whether so many samples in a second make an hour too large for an index by cluster. The hours before do
+    /// not tell that of a new history, or of a fleet that has just grown.
+    public static boolean areTooManyToIndex(double samplesASecond) {
+        return samplesASecond * HOUR_SECONDS * SAMPLE_BYTES >= INDEXED_BYTES;
+    }
+
+    /// Takes the index by cluster from one hour of samples. It stays while somebody reads them for long: who
+    /// writes waits behind this.
+    public static void dropIndex(Connection connection, TimedTable.Slice samples) throws SQLException {
+        // longer than the second after which an autovacuum gives way
+        execute(connection, "SET LOCAL lock_timeout = '1500ms'");
+        execute(connection, """
+                DO $$ BEGIN
+                    DROP INDEX IF EXISTS repmgr.%s_cluster_last_monitor_time_idx;
+                EXCEPTION WHEN lock_not_available THEN NULL;
+                END $$
+                """.formatted(samples.name()));
     }
 
     /// Whether a cluster's samples of that time can be found without reading everybody's.

@@ -54,7 +54,7 @@ public enum TimedTable {
             return new Slice(table, end());
         }
 
-        Slice previous() {
+        public Slice previous() {
             return new Slice(table, begin.minus(1, table.length));
         }
     }
