@@ -12,12 +12,16 @@ import io.pgbaton.fleet.ask.MetricsText;
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.common.http.TestHTTPResource;
 import io.quarkus.test.junit.QuarkusTest;
+import jakarta.enterprise.inject.spi.CDI;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,6 +31,8 @@ import java.util.Optional;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
+import org.flywaydb.core.Flyway;
+import org.flywaydb.core.api.configuration.Configuration;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -236,5 +242,25 @@ class NotifierServiceTest {
         }
         assertThat(all(deliveries + "&state=dead")).isEmpty();
         assertThat(all("/api/v1/deliveries?target=nobody")).isEmpty();
+    }
+
+    @Test
+    void theDatabaseOfANewerVersionIsUsedAsItIs() throws SQLException {
+        Flyway flyway = CDI.current().select(Flyway.class).get();
+        flyway.migrate();
+        Configuration settings = flyway.getConfiguration();
+        String table = settings.getSchemas()[0] + "." + settings.getTable();
+        try (Connection connection = settings.getDataSource().getConnection();
+                Statement statement = connection.createStatement()) {
+            connection.setAutoCommit(true);
+            statement.execute("INSERT INTO " + table + " (installed_rank, version, description, type, script,"
+                    + " installed_by, execution_time, success)"
+                    + " VALUES (9999, '9999', 'later', 'SQL', 'V9999__later.sql', 'pgbaton', 1, true)");
+            try {
+                assertThat(flyway.migrate().migrationsExecuted).isZero();
+            } finally {
+                statement.execute("DELETE FROM " + table + " WHERE version = '9999'");
+            }
+        }
     }
 }

@@ -20,18 +20,24 @@ import io.pgbaton.monitor.fixture.Views;
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.common.http.TestHTTPResource;
 import io.quarkus.test.junit.QuarkusTest;
+import jakarta.enterprise.inject.spi.CDI;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.regex.Pattern;
+import org.flywaydb.core.Flyway;
+import org.flywaydb.core.api.configuration.Configuration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.MethodOrderer;
@@ -398,5 +404,25 @@ class RunningMonitorTest {
         assertThat(get("/api/v1/findings?severity=red").statusCode()).isEqualTo(400);
         assertThat(metrics()).containsPattern("pgbaton_findings_open\\{[^}]*finding=\"two_primaries\"");
         assertThat(MetricsText.problems(get("/metrics").body())).isEmpty();
+    }
+
+    @Test
+    void theDatabaseOfANewerVersionIsUsedAsItIs() throws SQLException {
+        Flyway flyway = CDI.current().select(Flyway.class).get();
+        flyway.migrate();
+        Configuration settings = flyway.getConfiguration();
+        String table = settings.getSchemas()[0] + "." + settings.getTable();
+        try (Connection connection = settings.getDataSource().getConnection();
+                Statement statement = connection.createStatement()) {
+            connection.setAutoCommit(true);
+            statement.execute("INSERT INTO " + table + " (installed_rank, version, description, type, script,"
+                    + " installed_by, execution_time, success)"
+                    + " VALUES (9999, '9999', 'later', 'SQL', 'V9999__later.sql', 'pgbaton', 1, true)");
+            try {
+                assertThat(flyway.migrate().migrationsExecuted).isZero();
+            } finally {
+                statement.execute("DELETE FROM " + table + " WHERE version = '9999'");
+            }
+        }
     }
 }
