@@ -8,6 +8,7 @@ import io.pgbaton.fleet.bench.measure.BenchSetup;
 import io.pgbaton.fleet.bench.measure.Measurement;
 import io.pgbaton.fleet.postgres.PostgresServer;
 import io.pgbaton.fleet.process.ExternalCommand;
+import io.pgbaton.fleet.process.Folders;
 import io.pgbaton.fleet.process.Teardown;
 import io.pgbaton.fleet.programs.Installation;
 import java.nio.file.Path;
@@ -42,7 +43,9 @@ final class CopyBench implements Runnable {
         Installation installation = Installation.find();
         Path monitor = installation.distribution().resolve("lib").resolve("monitor");
         try (Teardown teardown = Teardown.begin()) {
-            PostgresServer server = teardown.of(PostgresServer.running(), PostgresServer::close);
+            PostgresServer server = teardown.of(PostgresServer.in(Folders.temporary("copy")), PostgresServer::close);
+            server.initdb();
+            server.start();
             String line = ExternalCommand.run(
                     PATIENCE.plusSeconds(seconds),
                     List.of(

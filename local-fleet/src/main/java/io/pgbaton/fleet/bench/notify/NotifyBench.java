@@ -49,8 +49,9 @@ public final class NotifyBench implements Runnable {
         try (Teardown teardown = Teardown.begin()) {
             Path folder = teardown.of(Folders.temporary("notify"), Folders::delete);
             KafkaBroker broker = teardown.of(KafkaBroker.startIn(folder.resolve("kafka")), KafkaBroker::close);
-            PostgresServer postgres = teardown.of(
-                    PostgresServer.running("shared_buffers = '128MB'", "wal_log_hints = off"), PostgresServer::close);
+            PostgresServer postgres = teardown.of(PostgresServer.in(folder.resolve("log")), PostgresServer::close);
+            postgres.initdb("shared_buffers = '128MB'", "wal_log_hints = off");
+            postgres.start();
             NotifierLoad load = teardown.of(new NotifierLoad(broker.bootstrapServers()), NotifierLoad::close);
             KafkaTopics.createAll(broker, PARTITIONS);
             teardown.of(
