@@ -31,6 +31,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -57,6 +58,9 @@ public final class HistoryBench {
     private static final int CLUSTERS = 1_000;
     private static final int STANDBYS = 2;
     private static final int WARM_UP_ROWS = 100_000;
+    /// Each takes a second or two, and one may take twice as long as the next.
+    private static final int TURNS = 5;
+
     private static final String PARTITION = "samples_of_bench";
 
     private final Connection connection;
@@ -83,9 +87,15 @@ public final class HistoryBench {
             bench.makePartition();
             bench.serviceWay(new HeartbeatSampler(), 0, WARM_UP_ROWS);
             bench.bareCopy(WARM_UP_ROWS);
-            double bare = rows / bench.bareCopy(rows);
             HeartbeatSampler fold = new HeartbeatSampler();
-            double service = rows / bench.serviceWay(fold, 0, rows);
+            double[] bareSeconds = new double[TURNS];
+            double[] serviceSeconds = new double[TURNS];
+            for (int turn = 0; turn < TURNS; turn++) {
+                bareSeconds[turn] = bench.bareCopy(rows);
+                serviceSeconds[turn] = bench.serviceWay(fold, 0, rows);
+            }
+            double bare = rows / median(bareSeconds);
+            double service = rows / median(serviceSeconds);
             long firstHeap = heapInUse(fold);
             long begin = System.nanoTime();
             for (int written = rows; since(begin) < seconds; written += rows) {
@@ -102,6 +112,10 @@ public final class HistoryBench {
                     firstHeap,
                     heapInUse(fold)));
         }
+    }
+
+    private static double median(double[] figures) {
+        return Arrays.stream(figures).sorted().toArray()[figures.length / 2];
     }
 
     /// With all that `fold` remembers, which is what could grow.
