@@ -102,7 +102,9 @@ class KeptHistoryTest {
             try (var statement = connection.createStatement()) {
                 statement.execute("UPDATE repmgr.rollups_due SET noted = now() WHERE noted > now() - interval '4 min'");
             }
-            return RollUps.next(connection) && RollUps.next(connection);
+            assertThat(RollUps.next(connection)).as("the minute that is quiet").isTrue();
+            assertThat(RollUps.next(connection)).as("another one").isFalse();
+            return 0;
         });
         assertThat(query(minutes)).isEqualTo("1");
         assertThat(query("SELECT count(*) FROM repmgr.lag_by_hour")).isEqualTo("0");
