@@ -55,6 +55,20 @@ class ClusterPictureTest {
                 .isEqualTo(N1.described());
     }
 
+    @Test
+    void settingsAndProfileThatAreAsBeforeAreNotKeptAnew() {
+        ServerVitals before = vitals(900, "100");
+        NodeDescribed first = N1.described(before, NOW);
+
+        NodePicture node = running.with(first, NOW)
+                .with(N1.described(vitals(800, "100"), NOW), NOW)
+                .at(NOW)
+                .node(N1.id());
+
+        assertThat(node.profile()).containsSame(first.profile());
+        assertThat(node.vitals().map(ServerVitals::settings)).containsSame(before.settings());
+    }
+
     private static ServerVitals vitals(long free, String connections) {
         return new ServerVitals(
                 List.of(new ServerVitals.Volume("data", free, 1_000)),
