@@ -6,6 +6,7 @@ import io.pgbaton.fleet.bench.measure.Measurement;
 import io.pgbaton.fleet.kafka.KafkaBroker;
 import io.pgbaton.fleet.kafka.KafkaTopics;
 import io.pgbaton.fleet.postgres.PostgresServer;
+import io.pgbaton.fleet.process.Deadline;
 import io.pgbaton.fleet.process.ExternalCommand;
 import io.pgbaton.fleet.process.Folders;
 import io.pgbaton.fleet.process.FreePort;
@@ -54,9 +55,7 @@ public final class NotifyBench implements Runnable {
             postgres.start();
             NotifierLoad load = teardown.of(new NotifierLoad(broker.bootstrapServers()), NotifierLoad::close);
             KafkaTopics.createAll(broker, PARTITIONS);
-            teardown.of(
-                    start(installation, folder, configuration(folder, load, broker, postgres)),
-                    notifier -> notifier.destroyForcibly().onExit().join());
+            teardown.of(start(installation, folder, configuration(folder, load, broker, postgres)), NotifyBench::kill);
             try {
                 bench.show(measure(installation, load));
             } catch (FleetException e) {
@@ -67,6 +66,11 @@ public final class NotifyBench implements Runnable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    private static void kill(Process notifier) {
+        notifier.destroyForcibly();
+        Deadline.in(PATIENCE).await(() -> !notifier.isAlive());
     }
 
     private static Path configuration(Path folder, NotifierLoad load, KafkaBroker broker, PostgresServer postgres)
