@@ -77,12 +77,10 @@ public record NodePicture(
 
     /// Records of one agent run arrive in order; an older sequence of the same run is a repetition.
     NodePicture saying(Heartbeat heartbeat, Instant at) {
-        if (last == null || !last.beat().boot().equals(heartbeat.beat().boot())) {
-            return new NodePicture(node, description, heartbeat, at, described);
-        }
-        return last.beat().sequence() >= heartbeat.beat().sequence()
-                ? this
-                : new NodePicture(node, description, KeptParts.of(heartbeat, last), at, described);
+        boolean isRepeated = last != null
+                && last.beat().boot().equals(heartbeat.beat().boot())
+                && last.beat().sequence() >= heartbeat.beat().sequence();
+        return isRepeated ? this : new NodePicture(node, description, heartbeat, at, described);
     }
 
     public Optional<NodeProfile> profile() {
@@ -112,7 +110,7 @@ public record NodePicture(
         return last != null && ageMillis(asOf) <= patienceMillis(last);
     }
 
-    private static long patienceMillis(Heartbeat heartbeat) {
+    static long patienceMillis(Heartbeat heartbeat) {
         return Math.max(SHORTEST_SILENCE_MILLIS, heartbeat.beat().intervalMillis() * MISSED_BEATS);
     }
 

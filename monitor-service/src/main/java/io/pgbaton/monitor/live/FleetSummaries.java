@@ -2,11 +2,12 @@ package io.pgbaton.monitor.live;
 
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.monitor.diagnose.readiness.FailoverPace;
-import io.pgbaton.monitor.fleet.ClusterNow;
+import io.pgbaton.monitor.fleet.LiveCluster;
 import io.quarkus.runtime.ShutdownEvent;
 import io.quarkus.runtime.StartupEvent;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Observes;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -20,7 +21,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// A summary of every cluster, worked out once for all who ask, on a thread of its own. One that shows a sign
-/// of change ([ClusterSigns]) is looked at within half a second, and at once when a view or an event tells of
+/// of change ([LiveCluster.Signs]) is looked at within half a second, and at once when a view or an event tells of
 /// it; the others take turns, a large fleet's in ten seconds. Each knows the edition of the whole in which it
 /// last changed, so that a page can ask for what is new since its own.
 @ApplicationScoped
@@ -48,7 +49,7 @@ public class FleetSummaries {
         this.pace = pace;
     }
 
-    private record Known(Entry entry, ClusterSigns signs) {}
+    private record Known(Entry entry, LiveCluster.Signs signs) {}
 
     /// A summary and when it was new.
     ///
@@ -97,9 +98,9 @@ public class FleetSummaries {
     private void refresh() {
         try {
             if (looks++ % LOOKS_AT_ALL == 0) {
-                refresh(fleet.now());
+                refresh(fleet.clusters(), fleet.instant());
             } else {
-                lookAgain(fleet.takeChanged());
+                lookAgain(fleet.takeChanged(), fleet.instant());
             }
         } catch (RuntimeException e) {
             LOG.error("summing the fleet up failed and goes on", e);
@@ -107,23 +108,23 @@ public class FleetSummaries {
     }
 
     /// By one thread only.
-    void refresh(List<ClusterNow> all) {
+    void refresh(List<LiveCluster> all, Instant asOf) {
         int most = Math.max(LEAST_AT_ONCE, all.size() / LOOKS_A_ROUND + 1);
         long next = whole.edition() + 1;
         boolean news = false;
         for (int place = 0; place < all.size(); place++) {
             boolean isDue = Math.floorMod(place - turn, all.size()) < most;
-            news |= enter(all.get(place), isDue, next);
+            news |= enter(all.get(place), asOf, isDue, next);
         }
         turn = all.isEmpty() ? 0 : (turn + most) % all.size();
         publish(next, news);
     }
 
-    private void lookAgain(List<ClusterNow> some) {
+    private void lookAgain(List<LiveCluster> some, Instant asOf) {
         long next = whole.edition() + 1;
         boolean news = false;
-        for (ClusterNow now : some) {
-            news |= enter(now, true, next);
+        for (LiveCluster live : some) {
+            news |= enter(live, asOf, true, next);
         }
         publish(next, news);
     }
@@ -135,14 +136,15 @@ public class FleetSummaries {
     }
 
     /// Whether it looks different.
-    private boolean enter(ClusterNow now, boolean isDue, long next) {
-        ClusterId cluster = now.picture().cluster();
-        ClusterSigns signs = ClusterSigns.of(now);
+    private boolean enter(LiveCluster live, Instant asOf, boolean isDue, long next) {
+        ClusterId cluster = live.cluster();
+        // before the picture: what changes between the two is a sign at the next look
+        LiveCluster.Signs signs = live.signs(asOf);
         Known before = known.get(cluster);
-        if (before != null && !isDue && before.signs().isAs(signs)) {
+        if (before != null && !isDue && before.signs().equals(signs)) {
             return false;
         }
-        ClusterSummary summary = ClusterSummary.of(now, pace);
+        ClusterSummary summary = ClusterSummary.of(live.at(asOf), pace);
         if (before != null
                 && before.signs().states() == signs.states()
                 && before.entry().summary().equals(summary)) {

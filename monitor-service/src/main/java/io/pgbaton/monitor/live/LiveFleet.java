@@ -8,10 +8,10 @@ import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.report.Heartbeat;
 import io.pgbaton.contracts.report.Report;
 import io.pgbaton.monitor.diagnose.StatusReport;
-import io.pgbaton.monitor.fleet.BrokerClock;
 import io.pgbaton.monitor.fleet.ClusterNow;
 import io.pgbaton.monitor.fleet.EventFilter;
 import io.pgbaton.monitor.fleet.FleetPicture;
+import io.pgbaton.monitor.fleet.LiveCluster;
 import io.pgbaton.monitor.limit.FindingLimits;
 import io.pgbaton.service.SteadyClock;
 import io.pgbaton.service.access.CommandLabels;
@@ -95,20 +95,27 @@ public class LiveFleet implements CommandLabels {
         return picture.names();
     }
 
+    /// See [FleetPicture#at].
     public List<ClusterNow> now() {
         return picture.at(clock.instant());
     }
 
+    List<LiveCluster> clusters() {
+        return picture.clusters();
+    }
+
     /// Those of which a view or an event came since it was last asked: for one who asks.
-    List<ClusterNow> takeChanged() {
+    List<LiveCluster> takeChanged() {
         List<ClusterId> taken = List.copyOf(changed);
         // what comes from here on is in the next answer
         taken.forEach(changed::remove);
-        return taken.stream().flatMap(cluster -> now(cluster).stream()).toList();
+        return taken.stream()
+                .flatMap(cluster -> picture.cluster(cluster).stream())
+                .toList();
     }
 
     public Optional<ClusterNow> now(ClusterId cluster) {
-        return picture.at(cluster, clock.instant());
+        return picture.cluster(cluster).map(live -> live.at(clock.instant()));
     }
 
     /// None before the views were read to their end: there are old ones among them.

@@ -33,7 +33,7 @@ class FleetSummariesTest {
             picture.fold(Node.of(name(number), 1).described(), NOW);
             say(name(number), 0);
         }
-        summaries.refresh(picture.at(NOW));
+        summaries.refresh(picture.clusters(), NOW);
     }
 
     private static String name(int number) {
@@ -47,7 +47,7 @@ class FleetSummariesTest {
     }
 
     private List<String> changedSince(long edition) {
-        summaries.refresh(picture.at(NOW));
+        summaries.refresh(picture.clusters(), NOW);
         return summaries.whole().changedSince(edition).stream()
                 .map(summary -> summary.cluster().name())
                 .toList();
@@ -60,13 +60,13 @@ class FleetSummariesTest {
         LiveFleet fleet = new LiveFleet(FindingLimits.STANDARD);
         FleetSummaries all = new FleetSummaries(fleet, FailoverPace.STANDARD);
         fleet.fold(Views.steady("orders", 1, 2));
-        all.refresh(fleet.now());
+        all.refresh(fleet.clusters(), fleet.instant());
 
         FleetSnapshot beat = new FleetSnapshot(1, fleet, List.of());
         FleetSummaries.Look first = beat.summaries(all);
         assertThat(beat.status(orders)).isPresent();
         fleet.fold(Views.steady("orders", 1, 3));
-        all.refresh(fleet.now());
+        all.refresh(fleet.clusters(), fleet.instant());
 
         assertThat(beat.summaries(all)).as("as another stream sees it").isEqualTo(first);
         assertThat(new FleetSnapshot(2, fleet, List.of()).summaries(all)).isNotEqualTo(first);

@@ -38,7 +38,7 @@ class TenThousandClustersTest {
             FLEET.fold(Node.of(name, 1).described(), Instant.now());
         }
         speak(1);
-        SUMMARIES.refresh(FLEET.now());
+        SUMMARIES.refresh(FLEET.clusters(), FLEET.instant());
     }
 
     private static void speak(long sequence) {
@@ -88,9 +88,9 @@ class TenThousandClustersTest {
         long[] sequence = {2};
         for (int warm = 0; warm < 5; warm++) {
             speak(sequence[0]++);
-            SUMMARIES.refresh(FLEET.now());
+            SUMMARIES.refresh(FLEET.clusters(), FLEET.instant());
         }
-        double[] millis = times(40, () -> SUMMARIES.refresh(FLEET.now()));
+        double[] millis = times(40, () -> SUMMARIES.refresh(FLEET.clusters(), FLEET.instant()));
         say("a look at the fleet, each half second", millis);
 
         assertThat(millis[20]).isLessThan(100);

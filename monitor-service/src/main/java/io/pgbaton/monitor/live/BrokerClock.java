@@ -1,4 +1,4 @@
-package io.pgbaton.monitor.fleet;
+package io.pgbaton.monitor.live;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -6,7 +6,7 @@ import java.time.Instant;
 /// Turns the broker's time stamp of a record into the reader's own time, without trusting that the two clocks
 /// agree: the smallest delay seen is taken for the difference of the clocks. So the backlog read at the start is
 /// given its true age, and a broker whose clock is wrong makes no node look silent.
-public final class BrokerClock {
+final class BrokerClock {
 
     /// Two windows are kept, so a difference that grows (a clock corrected by hand) is learned within two minutes.
     private static final Duration WINDOW = Duration.ofMinutes(1);
@@ -15,7 +15,7 @@ public final class BrokerClock {
     private Duration before = Duration.ofDays(36_500);
     private Duration smallest = Duration.ofDays(36_500);
 
-    public Instant heard(Instant stamped, Instant now) {
+    Instant heard(Instant stamped, Instant now) {
         if (now.isAfter(windowEnd)) {
             before = smallest;
             smallest = Duration.between(stamped, now);

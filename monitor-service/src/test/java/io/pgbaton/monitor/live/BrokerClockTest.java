@@ -1,4 +1,4 @@
-package io.pgbaton.monitor.fleet;
+package io.pgbaton.monitor.live;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
