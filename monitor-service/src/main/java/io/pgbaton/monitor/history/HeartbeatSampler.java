@@ -22,10 +22,11 @@ public final class HeartbeatSampler {
 
     private final Map<ClusterId, Known> clusters = new HashMap<>();
 
+    /// What moves is a plain number: the garbage collector has nothing to move for it.
     private static final class Known {
         private Term term = Term.NONE;
         private @Nullable NodeId primary;
-        private @Nullable Lsn written;
+        private long written;
     }
 
     /// `at` is the broker's time of the record: the same however often it is read again.
@@ -45,15 +46,17 @@ public final class HeartbeatSampler {
         Heartbeat.Wal wal = heartbeat.server().wal();
         Term term = heartbeat.standing().term();
         if (wal != null && wal.written() != null && term.isAtLeast(known.term)) {
-            known.term = term;
-            known.primary = heartbeat.node();
-            known.written = wal.written();
+            if (!term.equals(known.term) || !heartbeat.node().equals(known.primary)) {
+                known.term = term;
+                known.primary = heartbeat.node();
+            }
+            known.written = wal.written().bytes();
         }
     }
 
     private static Optional<Sample> standby(Known known, Heartbeat heartbeat, Heartbeat.Wal wal, Instant at) {
         NodeId primary = known.primary == null ? upstream(heartbeat) : known.primary;
-        Lsn primaryAt = known.written == null ? byOwnLag(heartbeat, wal) : known.written;
+        Lsn primaryAt = known.primary == null ? byOwnLag(heartbeat, wal) : new Lsn(known.written);
         if (primary == null || primaryAt == null) {
             return Optional.empty();
         }

@@ -34,23 +34,85 @@ public final class NewestSamples {
              WHERE known.last_monitor_time < EXCLUDED.last_monitor_time
             """;
 
-    private final Map<Standby, Sample> waiting = new HashMap<>();
+    private final Map<Standby, Waiting> standbys = new HashMap<>();
+    private int waiting;
     private long writtenNanos = System.nanoTime() - EVERY_NANOS;
 
     private record Standby(ClusterId cluster, NodeId node) {}
 
+    /// A standby's newest sample as plain numbers, which are overwritten: to keep each sample of a large fleet until
+    /// the next one comes would give the garbage collector a quarter of a million objects to move in each pause.
+    private static final class Waiting {
+
+        private static final long NONE = Long.MIN_VALUE;
+
+        private boolean isWritten = true;
+        private int primary;
+        private long second;
+        private int nano;
+        private long primaryAt;
+        private long standbyAt;
+        private long replayed;
+        private long appliedSecond;
+        private int appliedNano;
+
+        void take(Sample sample) {
+            if (!isWritten && Instant.ofEpochSecond(second, nano).isAfter(sample.at())) {
+                return;
+            }
+            Sample.Progress progress = sample.progress();
+            isWritten = false;
+            primary = sample.primary().value();
+            second = sample.at().getEpochSecond();
+            nano = sample.at().getNano();
+            primaryAt = progress.primaryAt().bytes();
+            standbyAt =
+                    progress.standbyAt() == null ? NONE : progress.standbyAt().bytes();
+            replayed = progress.replayed() == null ? NONE : progress.replayed().bytes();
+            appliedSecond =
+                    progress.applied() == null ? NONE : progress.applied().getEpochSecond();
+            appliedNano = progress.applied() == null ? 0 : progress.applied().getNano();
+        }
+
+        Sample handOut(Standby standby) {
+            isWritten = true;
+            Sample.Progress progress = new Sample.Progress(
+                    new Lsn(primaryAt),
+                    standbyAt == NONE ? null : new Lsn(standbyAt),
+                    replayed == NONE ? null : new Lsn(replayed),
+                    appliedSecond == NONE ? null : Instant.ofEpochSecond(appliedSecond, appliedNano));
+            return new Sample(
+                    standby.cluster(),
+                    new NodeId(primary),
+                    standby.node(),
+                    Instant.ofEpochSecond(second, nano),
+                    progress);
+        }
+    }
+
     /// What a transaction that fails takes with it is made good by the next samples.
     public void write(Connection connection, List<Sample> samples) throws SQLException {
-        samples.forEach(sample -> waiting.merge(
-                new Standby(sample.cluster(), sample.standby()),
-                sample,
-                (one, other) -> one.at().isAfter(other.at()) ? one : other));
-        if (waiting.isEmpty() || (waiting.size() >= SMALL && System.nanoTime() - writtenNanos < EVERY_NANOS)) {
+        for (Sample sample : samples) {
+            Waiting newest =
+                    standbys.computeIfAbsent(new Standby(sample.cluster(), sample.standby()), _ -> new Waiting());
+            waiting += newest.isWritten ? 1 : 0;
+            newest.take(sample);
+        }
+        if (waiting == 0 || (waiting >= SMALL && System.nanoTime() - writtenNanos < EVERY_NANOS)) {
             return;
         }
         writtenNanos = System.nanoTime();
-        List<Sample> newest = List.copyOf(waiting.values());
-        waiting.clear();
+        waiting = 0;
+        // who has said nothing since the last time
+        standbys.values().removeIf(standby -> standby.isWritten);
+        upsert(
+                connection,
+                standbys.entrySet().stream()
+                        .map(one -> one.getValue().handOut(one.getKey()))
+                        .toList());
+    }
+
+    private static void upsert(Connection connection, List<Sample> newest) throws SQLException {
         try (PreparedStatement upsert = connection.prepareStatement(UPSERT)) {
             set(upsert, 1, "text", newest, sample -> sample.cluster().name());
             set(upsert, 2, "int4", newest, sample -> sample.primary().value());
