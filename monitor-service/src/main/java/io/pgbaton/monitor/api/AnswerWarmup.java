@@ -1,13 +1,20 @@
 package io.pgbaton.monitor.api;
 
 import io.pgbaton.contracts.fleet.ClusterStatus;
-import io.pgbaton.contracts.id.ClusterId;
+import io.pgbaton.contracts.id.NodeId;
+import io.pgbaton.monitor.api.http.JsonAnswer;
+import io.pgbaton.monitor.history.History;
+import io.pgbaton.monitor.history.series.SeriesHistory;
+import io.pgbaton.monitor.history.series.SeriesSpan;
+import io.pgbaton.monitor.history.table.HistoryDatabase;
+import io.pgbaton.monitor.live.FleetSummaries;
 import io.pgbaton.monitor.live.LiveFleet;
 import io.quarkus.runtime.ShutdownEvent;
 import io.quarkus.runtime.StartupEvent;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Observes;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -16,27 +23,34 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Makes lists of clusters that nobody asked for, once, as soon as the fleet's picture is there. Whoever looks
-/// first after a start would otherwise wait for most of a second while Java translates what makes them.
+/// Makes answers that nobody asked for, a few each second for the first two minutes. Whoever looks first after a
+/// start would otherwise wait for most of a second while Java translates what makes them.
 @ApplicationScoped
 class AnswerWarmup {
 
     private static final Logger LOG = LoggerFactory.getLogger(AnswerWarmup.class);
-    private static final int LOOK_MILLIS = 200;
+    private static final int PAUSE_MILLIS = 300;
+    private static final int ANSWERS = 400;
     private static final int CLUSTERS = 100;
-    private static final int ANSWERS = 300;
-    private static final Duration LONGEST = Duration.ofSeconds(5);
+    private static final int POINTS = 500;
 
     private final LiveFleet fleet;
+    private final FleetSummaries summaries;
+    private final HistoryDatabase database;
+    private final SeriesHistory history;
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().name("answer-warmup").daemon().factory());
+    private int answers;
 
-    AnswerWarmup(LiveFleet fleet) {
+    AnswerWarmup(LiveFleet fleet, FleetSummaries summaries, HistoryDatabase database, SeriesHistory history) {
         this.fleet = fleet;
+        this.summaries = summaries;
+        this.database = database;
+        this.history = history;
     }
 
     void begin(@Observes StartupEvent started) {
-        Future<?> _ = thread.scheduleWithFixedDelay(this::look, LOOK_MILLIS, LOOK_MILLIS, TimeUnit.MILLISECONDS);
+        Future<?> _ = thread.scheduleWithFixedDelay(this::look, PAUSE_MILLIS, PAUSE_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     void end(@Observes ShutdownEvent stopping) {
@@ -44,25 +58,32 @@ class AnswerWarmup {
     }
 
     private void look() {
-        if (!fleet.isCurrent()) {
-            return;
-        }
         try {
-            answer();
+            if (fleet.isCurrent()) {
+                answer();
+            }
+        } catch (History.Unavailable e) {
+            LOG.debug("no series was read ahead: {}", e.getMessage()); // HistoryDatabase says it
         } catch (RuntimeException e) {
             LOG.warn("no answers were made ahead, and the first ones will be slow", e);
+            thread.shutdown();
         }
-        thread.shutdown();
     }
 
-    private void answer() {
-        List<ClusterId> some = fleet.names().stream().limit(CLUSTERS).toList();
-        long end = System.nanoTime() + LONGEST.toNanos();
-        for (int answers = 0; answers < ANSWERS && System.nanoTime() < end && !thread.isShutdown(); answers++) {
-            List<ClusterStatus> statuses = some.stream()
-                    .flatMap(cluster -> fleet.status(cluster).stream())
-                    .toList();
-            var _ = ClustersResource.answer(statuses);
+    private void answer() throws History.Unavailable {
+        if (++answers == ANSWERS) {
+            thread.shutdown();
+        }
+        List<ClusterStatus> page = summaries
+                .each(_ -> true)
+                .limit(CLUSTERS)
+                .flatMap(summary -> fleet.status(summary.cluster()).stream())
+                .toList();
+        var _ = JsonAnswer.ofStatus(page);
+        if (!page.isEmpty() && database.isUp()) {
+            Instant now = fleet.instant();
+            SeriesSpan day = SeriesSpan.of(now.minus(Duration.ofDays(1)), now, POINTS);
+            var _ = JsonAnswer.of(history.read(page.getFirst().cluster(), day, NodeId::toString));
         }
     }
 }

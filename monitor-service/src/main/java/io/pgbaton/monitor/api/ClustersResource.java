@@ -6,7 +6,6 @@ import io.pgbaton.monitor.api.http.JsonAnswer;
 import io.pgbaton.monitor.api.http.KnownClusters;
 import io.pgbaton.monitor.api.http.NextPage;
 import io.pgbaton.monitor.api.http.QueryParameters;
-import io.pgbaton.monitor.api.http.StatusEssence;
 import io.pgbaton.monitor.diagnose.readiness.ClusterReadiness;
 import io.pgbaton.monitor.diagnose.readiness.FailoverPace;
 import io.pgbaton.monitor.live.ClusterSummary;
@@ -101,11 +100,7 @@ public class ClustersResource {
                 ? Optional.empty()
                 : Optional.of(NextPage.link(
                         asked, "after", search.placeOf(shown.getLast()).cursor()));
-        return answer(statuses).to(headers, next);
-    }
-
-    static JsonAnswer answer(List<ClusterStatus> statuses) {
-        return JsonAnswer.of(statuses, statuses.stream().map(StatusEssence::of).toList());
+        return JsonAnswer.ofStatus(statuses).to(headers, next);
     }
 
     @GET
@@ -117,7 +112,7 @@ public class ClustersResource {
             content = @Content(schema = @Schema(implementation = ClusterStatus.class)))
     public Response one(@PathParam("cluster") String cluster, @Context HttpHeaders headers) {
         ClusterStatus status = KnownClusters.status(fleet, QueryParameters.cluster(cluster));
-        return JsonAnswer.of(status, StatusEssence.of(status)).to(headers);
+        return JsonAnswer.ofStatus(status).to(headers);
     }
 
     @GET

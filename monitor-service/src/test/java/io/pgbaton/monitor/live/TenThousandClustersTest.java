@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.pgbaton.contracts.fleet.ClusterStatus;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.monitor.api.http.JsonAnswer;
-import io.pgbaton.monitor.api.http.StatusEssence;
 import io.pgbaton.monitor.diagnose.readiness.FailoverPace;
 import io.pgbaton.monitor.fixture.Node;
 import io.pgbaton.monitor.fixture.Views;
@@ -75,8 +74,7 @@ class TenThousandClustersTest {
                     .limit(PAGE)
                     .flatMap(summary -> FLEET.status(summary.cluster()).stream())
                     .toList();
-            JsonAnswer _ =
-                    JsonAnswer.of(page, page.stream().map(StatusEssence::of).toList());
+            JsonAnswer _ = JsonAnswer.ofStatus(page);
         });
         say("a page of 100 clusters", millis);
 

@@ -7,6 +7,7 @@ import jakarta.ws.rs.core.Response;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
@@ -38,9 +39,12 @@ public final class JsonAnswer {
         return new JsonAnswer(text, '"' + digest(text) + '"');
     }
 
-    /// Is the same to who asks as long as `essence` is: such as a status without the time at which it was made.
-    public static JsonAnswer of(Object value, Object essence) {
-        return new JsonAnswer(JsonCodec.write(value), "W/\"" + digest(JsonCodec.write(essence)) + '"');
+    /// Of one status or a list of them: the same to who asks as long as its [StatusEssence] is.
+    public static JsonAnswer ofStatus(Object status) {
+        byte[] text = JsonCodec.write(status);
+        // a letter for each byte: nothing has to be decoded
+        String essence = StatusEssence.of(new String(text, StandardCharsets.ISO_8859_1));
+        return new JsonAnswer(text, "W/\"" + digest(essence.getBytes(StandardCharsets.ISO_8859_1)) + '"');
     }
 
     private static String digest(byte[] text) {

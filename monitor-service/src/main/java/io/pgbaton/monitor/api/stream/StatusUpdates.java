@@ -1,7 +1,6 @@
 package io.pgbaton.monitor.api.stream;
 
 import io.pgbaton.contracts.ClusterEvent;
-import io.pgbaton.contracts.fleet.ClusterStatus;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.json.JsonCodec;
 import io.pgbaton.monitor.api.http.StatusEssence;
@@ -34,7 +33,7 @@ final class StatusUpdates implements StreamUpdates {
 
     private final Map<ClusterId, Long> said = new HashMap<>();
     private long lookedAtOne;
-    private @Nullable ClusterStatus lastOfOne;
+    private @Nullable String lastOfOne;
 
     StatusUpdates(StreamWish wish, RecentEvents recent, FleetSummaries summaries, MissedEvents missed) {
         this.wish = wish;
@@ -120,7 +119,7 @@ final class StatusUpdates implements StreamUpdates {
             return false;
         }
         lookedAtOne = snapshot.number();
-        ClusterStatus now = snapshot.status(cluster).map(StatusEssence::of).orElse(null);
+        String now = snapshot.statusText(cluster).map(StatusEssence::of).orElse(null);
         boolean moved = !Objects.equals(now, lastOfOne);
         lastOfOne = now;
         return moved;
