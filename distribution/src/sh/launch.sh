@@ -45,10 +45,12 @@ install a JDK 25 or set JAVA_HOME to one"
 }
 
 # The JVM refuses two collectors, so ours steps back when PGBATON_JAVA_OPTS names one. Who gives a program a gigabyte or
-# more has a large fleet: one thread alone would have everything wait for most of a second while it tidies that up. Each second
-# a new picture of every node takes the place of the last one, and all that is new must be copied while everybody waits. Part
-# of that is the same however soon the next pause comes: shorter ones would be many more, and take a quarter of the monitor's
-# processor time. Regions of 4 MiB take the lists of a large fleet as they take the rest.
+# more has a large fleet: one thread alone would have everything wait for most of a second while it tidies that up. What is
+# new and still in use must be copied while everybody waits: mostly the nodes' descriptions, which last ten seconds, and so
+# go among the old at their second pause and not at their eighth. Part of a pause is the same however soon the next one comes:
+# an aim of less than 100 ms would make many more. Regions of 4 MiB take the lists of a large fleet as they take the rest.
+# The heap is kept mostly free and searched for dead old objects when it is half full: left to its own estimate, the collector
+# takes Kafka's large answers for such objects and searches all the time.
 choose_collector() {
     collector=-XX:+UseSerialGC
     for option in ${PGBATON_JAVA_OPTS:-}; do
@@ -59,6 +61,7 @@ choose_collector() {
                 ;;
             -Xmx*[gG] | -Xmx[1-9][0-9][0-9][0-9]*[mM])
                 collector="-XX:+UseG1GC -XX:MaxGCPauseMillis=100 -XX:G1HeapRegionSize=4m"
+                collector="$collector -XX:MaxTenuringThreshold=1 -XX:MinHeapFreeRatio=70 -XX:-G1UseAdaptiveIHOP"
                 ;;
         esac
     done
