@@ -10,8 +10,11 @@ const HEAD = 44;
 /** How many windows high the map may be before cells get smaller. */
 const SCREENS = 1.6;
 const BEYOND = 250;
-/** For no longer is anything drawn in one frame: the page has to go on scrolling. The rest follows in the next ones. */
-const FRAME_MS = 6;
+/**
+ * For no longer is anything drawn in one frame: the page has to go on scrolling, and to lay out and paint it takes the browser
+ * three times as long again. The rest follows in the next ones.
+ */
+const FRAME_MS = 2;
 /** Only a pointer that rests asks for a hint: to place one, all that is new has to be laid out. */
 const REST_MS = 80;
 

@@ -24,12 +24,13 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/// How fast the page of the fleet is with 5,000 clusters. Needs the machine for itself.
+/// How fast the page of the fleet is with 5,000 clusters, or `-Dpgbaton.test.clusters=2000`. Needs the machine for
+/// itself.
 @QuarkusTest
 @QuarkusTestResource(value = LargeFleet.class, restrictToAnnotatedClass = true)
 class FleetAtScaleTest {
 
-    private static final int CLUSTERS = 5_000;
+    private static final int CLUSTERS = Integer.getInteger("pgbaton.test.clusters", 5_000);
     private static final int CHANGES = 7;
 
     @TestHTTPResource("/")
