@@ -1,5 +1,6 @@
 package io.pgbaton.fleet.bench;
 
+import io.pgbaton.credentials.scram.SaltedPasswords;
 import io.pgbaton.fleet.bench.notify.NotifyBench;
 import java.util.logging.Level;
 import java.util.logging.Logger;
@@ -39,6 +40,8 @@ public final class Main {
 
     public static void main(String[] arguments) {
         ROOT.setLevel(Level.SEVERE);
+        // the client shares the processors with what it measures
+        SaltedPasswords.keep();
         CommandLine line = io.pgbaton.fleet.sandbox.Main.plainly(new CommandLine(new Main()).setUsageHelpWidth(100));
         System.exit(line.execute(arguments));
     }

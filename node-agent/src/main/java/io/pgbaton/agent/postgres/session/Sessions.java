@@ -3,6 +3,7 @@ package io.pgbaton.agent.postgres.session;
 import io.pgbaton.agent.config.AgentConfig;
 import io.pgbaton.agent.config.Conninfo;
 import io.pgbaton.agent.postgres.files.DataDirectory;
+import io.pgbaton.credentials.scram.SaltedPasswords;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -75,6 +76,8 @@ public final class Sessions {
     private Connection connect(
             Conninfo server, Properties properties, BiFunction<SessionSettings, Conninfo, Conninfo> begun)
             throws SQLException {
+        // not at the start, where a restarted agent has its lease to renew first
+        SaltedPasswords.keep();
         SessionSettings tried = settings;
         while (true) {
             begun.apply(tried, server).get("options").ifPresent(options -> properties.setProperty("options", options));

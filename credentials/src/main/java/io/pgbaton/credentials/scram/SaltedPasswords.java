@@ -1,0 +1,104 @@
+package io.pgbaton.credentials.scram;
+
+import java.security.InvalidKeyException;
+import java.security.NoSuchAlgorithmException;
+import java.security.Provider;
+import java.security.Security;
+import java.security.spec.InvalidKeySpecException;
+import java.security.spec.KeySpec;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import javax.crypto.SecretKey;
+import javax.crypto.SecretKeyFactory;
+import javax.crypto.SecretKeyFactorySpi;
+import javax.crypto.spec.PBEKeySpec;
+import javax.crypto.spec.SecretKeySpec;
+import org.jspecify.annotations.Nullable;
+
+/// Keeps what SCRAM derives from a password and a server's salt, as RFC 5802 (5.1) lets a client: its 4,096 rounds
+/// are half of a login's processor time, and the same each time. The driver has no setting for that, and asks Java's
+/// security providers for each login; so this is one. It derives nothing itself: the usual one does.
+public final class SaltedPasswords extends Provider {
+
+    private static final long serialVersionUID = 1;
+
+    private static final String ALGORITHM = "PBKDF2WithHmacSHA256";
+    /// All servers of a cluster have one salt for a role. One that makes up salts costs no more memory than this.
+    private static final int MOST = 16;
+
+    private SaltedPasswords(Provider deriving) {
+        super("pgbaton", "1", "keeps the salted passwords of SCRAM");
+        Map<Derivation, byte[]> known = new ConcurrentHashMap<>();
+        putService(new Service(this, "SecretKeyFactory", ALGORITHM, Keeping.class.getName(), List.of(), Map.of()) {
+            @Override
+            public Object newInstance(@Nullable Object parameter) throws NoSuchAlgorithmException {
+                return new Keeping(SecretKeyFactory.getInstance(ALGORITHM, deriving), known);
+            }
+        });
+    }
+
+    /// For the whole process from now on. A Java that takes signed providers only passes this one over.
+    public static synchronized void keep() {
+        try {
+            Provider first = SecretKeyFactory.getInstance(ALGORITHM).getProvider();
+            if (!(first instanceof SaltedPasswords)) {
+                Security.insertProviderAt(new SaltedPasswords(first), 1);
+            }
+        } catch (NoSuchAlgorithmException _) {
+            // a Java without SCRAM: the driver says so to who logs in
+        }
+    }
+
+    private record Derivation(String password, String salt, int rounds, int bits) {
+
+        @Override
+        public String toString() {
+            return "a password with the salt " + salt;
+        }
+    }
+
+    private static final class Keeping extends SecretKeyFactorySpi {
+
+        private final SecretKeyFactory deriving;
+        private final Map<Derivation, byte[]> known;
+
+        Keeping(SecretKeyFactory deriving, Map<Derivation, byte[]> known) {
+            this.deriving = deriving;
+            this.known = known;
+        }
+
+        /// Each caller gets a key of his own, and may wipe it.
+        @Override
+        protected SecretKey engineGenerateSecret(KeySpec wanted) throws InvalidKeySpecException {
+            if (!(wanted instanceof PBEKeySpec from) || from.getSalt() == null) {
+                return deriving.generateSecret(wanted);
+            }
+            Derivation derivation = new Derivation(
+                    new String(from.getPassword()),
+                    HexFormat.of().formatHex(from.getSalt()),
+                    from.getIterationCount(),
+                    from.getKeyLength());
+            byte[] key = known.get(derivation);
+            if (key == null) {
+                key = deriving.generateSecret(from).getEncoded();
+                if (known.size() >= MOST) {
+                    known.clear();
+                }
+                known.put(derivation, key);
+            }
+            return new SecretKeySpec(key, ALGORITHM);
+        }
+
+        @Override
+        protected KeySpec engineGetKeySpec(SecretKey key, Class<?> kind) throws InvalidKeySpecException {
+            return deriving.getKeySpec(key, kind);
+        }
+
+        @Override
+        protected SecretKey engineTranslateKey(SecretKey key) throws InvalidKeyException {
+            return deriving.translateKey(key);
+        }
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.pgbaton.credentials.scram;
+
+import org.jspecify.annotations.NullMarked;
