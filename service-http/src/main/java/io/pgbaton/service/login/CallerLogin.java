@@ -39,6 +39,7 @@ public class CallerLogin {
     private final boolean isOn;
     private final boolean hasProvider;
     private final Optional<LiveCredentials> own;
+    private final Optional<TokenReader> tokens;
     private final RoleGrants roles;
     private final CommandLabels labels;
     private final InstantSource clock = InstantSource.system();
@@ -49,6 +50,7 @@ public class CallerLogin {
             CommandLabels labels,
             @ConfigProperty(name = "quarkus.oidc.auth-server-url") Optional<String> provider) {
         this.own = credentials.own();
+        this.tokens = own.map(known -> new TokenReader(known, clock));
         this.labels = labels;
         this.hasProvider = provider.isPresent();
         boolean isPossible = own.isPresent() || hasProvider;
@@ -129,8 +131,7 @@ public class CallerLogin {
     }
 
     LoginResult ofToken(String token) {
-        return own.map(credentials -> new TokenReader(credentials, clock).read(token))
-                .orElseGet(LoginResult.None::new);
+        return tokens.map(reader -> reader.read(token)).orElseGet(LoginResult.None::new);
     }
 
     private LoginResult ofCertificate(HttpServerRequest request) {

@@ -7,13 +7,17 @@ import io.pgbaton.credentials.access.AccessRole;
 import io.pgbaton.credentials.access.Grant;
 import io.pgbaton.service.access.Caller;
 import java.math.BigInteger;
+import java.nio.charset.StandardCharsets;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jose4j.jwa.AlgorithmConstraints;
 import org.jose4j.jws.AlgorithmIdentifiers;
 import org.jose4j.jws.JsonWebSignature;
@@ -21,6 +25,7 @@ import org.jose4j.jwt.JwtClaims;
 import org.jose4j.jwt.MalformedClaimException;
 import org.jose4j.jwt.NumericDate;
 import org.jose4j.jwt.consumer.InvalidJwtException;
+import org.jose4j.lang.HashUtil;
 import org.jose4j.lang.JoseException;
 import org.jspecify.annotations.Nullable;
 
@@ -36,9 +41,13 @@ final class TokenReader {
     private static final AlgorithmConstraints ONLY_ES256 = new AlgorithmConstraints(
             AlgorithmConstraints.ConstraintType.PERMIT, AlgorithmIdentifiers.ECDSA_USING_P256_CURVE_AND_SHA256);
     private static final int HEXADECIMAL = 16;
+    private static final int MOST_REMEMBERED = 1_000;
 
     private final LiveCredentials own;
     private final InstantSource clock;
+    /// Digests of tokens whose signature was found right. That takes milliseconds of an event loop, and gives
+    /// the same each time, since the key stands in the token. All that can change is looked at in each request.
+    private final Set<String> wellSigned = ConcurrentHashMap.newKeySet();
 
     TokenReader(LiveCredentials own, InstantSource clock) {
         this.own = own;
@@ -62,7 +71,7 @@ final class TokenReader {
         Credentials now = own.current();
         return problemOf(chain.getFirst(), now)
                 .<LoginResult>map(why -> new LoginResult.Rejected("this token counts for nothing: " + why))
-                .orElseGet(() -> verified(signed, chain.getFirst(), now));
+                .orElseGet(() -> verified(token, signed, chain.getFirst(), now));
     }
 
     private Optional<String> problemOf(X509Certificate issuer, Credentials now) {
@@ -73,15 +82,31 @@ final class TokenReader {
                 : now.trusted().problem(issuer, clock.instant(), Duration.ZERO).map(why -> "of its issuer, " + why);
     }
 
-    private LoginResult verified(JsonWebSignature signed, X509Certificate issuer, Credentials now) {
+    private LoginResult verified(String token, JsonWebSignature signed, X509Certificate issuer, Credentials now) {
         try {
             signed.setKey(issuer.getPublicKey());
-            return signed.verifySignature()
-                    ? claimed(JwtClaims.parse(signed.getPayload()), now)
+            return isWellSigned(token, signed)
+                    ? claimed(JwtClaims.parse(signed.getUnverifiedPayload()), now)
                     : new LoginResult.Rejected("this token counts for nothing: somebody changed it");
         } catch (JoseException | InvalidJwtException | MalformedClaimException | IllegalArgumentException e) {
             return new LoginResult.Rejected("this token cannot be read: `pgbaton token create` makes a new one");
         }
+    }
+
+    private boolean isWellSigned(String token, JsonWebSignature signed) throws JoseException {
+        String digest = HexFormat.of()
+                .formatHex(HashUtil.getMessageDigest(HashUtil.SHA_256).digest(token.getBytes(StandardCharsets.UTF_8)));
+        if (wellSigned.contains(digest)) {
+            return true;
+        }
+        if (!signed.verifySignature()) {
+            return false;
+        }
+        if (wellSigned.size() >= MOST_REMEMBERED) {
+            wellSigned.clear();
+        }
+        wellSigned.add(digest);
+        return true;
     }
 
     private LoginResult claimed(JwtClaims claims, Credentials now) throws MalformedClaimException {

@@ -25,6 +25,7 @@ import java.time.InstantSource;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -95,6 +96,28 @@ class TokenReaderTest {
         String token = MadeToken.by(authority, "prod").written();
         authority.revoke(List.of(new BigInteger("1f2e3d", 16)));
         assertRejected(token, "alice is revoked");
+    }
+
+    @Test
+    void oneThatCountedBeforeIsNoProofOfAnotherAndEndsAllTheSame() {
+        AtomicReference<Instant> now = new AtomicReference<>(CLOCK.instant());
+        TokenReader reader = new TokenReader(monitor(), now::get);
+        String token = MadeToken.by(authority, "prod").written();
+        String[] parts = token.split("\\.");
+        String[] bobs =
+                MadeToken.by(authority, "prod").with("sub", "bob").written().split("\\.");
+        assertThat(reader.read(token)).isInstanceOf(LoginResult.Accepted.class);
+
+        for (int again = 0; again < 2; again++) {
+            assertThat(reader.read(parts[0] + "." + bobs[1] + "." + parts[2]))
+                    .isEqualTo(new LoginResult.Rejected("this token counts for nothing: somebody changed it"));
+        }
+        assertThat(reader.read(token)).isInstanceOf(LoginResult.Accepted.class);
+        now.set(now.get().plus(Duration.ofHours(2)));
+        assertThat(reader.read(token))
+                .isInstanceOfSatisfying(
+                        LoginResult.Rejected.class,
+                        rejected -> assertThat(rejected.why()).contains("of alice ended at"));
     }
 
     @Test
