@@ -3,9 +3,19 @@ package io.pgbaton.notifier.endpoint;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.notifier.config.SubscriptionsFile;
+import io.pgbaton.notifier.config.SubscriptionsWatch;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.logging.Handler;
+import java.util.logging.Level;
+import java.util.logging.LogRecord;
+import java.util.logging.Logger;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /// Receivers that are told without TLS are named when the subscriptions are read.
 class UnprotectedReceiversTest {
@@ -37,5 +47,54 @@ class UnprotectedReceiversTest {
     void onThisHostNobodyListensIn() throws Exception {
         assertThat(directory("disabled", "localhost").unprotected()).containsExactly("http://hooks.example/…");
         assertThat(directory("required", "mail.example").unprotected()).containsExactly("http://hooks.example/…");
+    }
+
+    @Test
+    void theLogWarnsOfThemAtTheStartAndAfterAChange(@TempDir Path folder) throws Exception {
+        Path file = folder.resolve("subscriptions.yaml");
+        Logger log = Logger.getLogger(SubscriptionsWatch.class.getName());
+        Warnings warnings = new Warnings();
+        log.addHandler(warnings);
+        try {
+            subscribe(file, "http://first.test/T0P-S3CRET");
+            SubscriptionsWatch watch = new SubscriptionsWatch(new SubscriptionsFile(file, ENVIRONMENT::get));
+            subscribe(file, "https://safe.test/T0P-S3CRET");
+            watch.look();
+            subscribe(file, "http://second.test/T0P-S3CRET");
+            watch.look();
+        } finally {
+            log.removeHandler(warnings);
+        }
+
+        assertThat(warnings.lines).hasSize(2).noneMatch(line -> line.contains("T0P-S3CRET"));
+        assertThat(warnings.lines.getFirst()).contains("told without TLS", "http://first.test/…");
+        assertThat(warnings.lines.getLast()).contains("told without TLS", "http://second.test/…");
+    }
+
+    private static void subscribe(Path file, String url) throws IOException {
+        Files.writeString(file, """
+                subscriptions:
+                  - name: all
+                    to:
+                      - {webhook: "%s", name: far, secret: "${env:KEY}"}
+                """.formatted(url));
+    }
+
+    private static final class Warnings extends Handler {
+
+        private final List<String> lines = new CopyOnWriteArrayList<>();
+
+        @Override
+        public void publish(LogRecord line) {
+            if (line.getLevel().intValue() >= Level.WARNING.intValue()) {
+                lines.add(String.valueOf(line.getMessage()));
+            }
+        }
+
+        @Override
+        public void flush() {}
+
+        @Override
+        public void close() {}
     }
 }

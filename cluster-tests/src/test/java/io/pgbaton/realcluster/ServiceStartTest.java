@@ -1,0 +1,83 @@
+package io.pgbaton.realcluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.pgbaton.fleet.process.ExternalCommand;
+import io.pgbaton.fleet.programs.Installation;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// The services of the distribution, with a configuration that ends them at once: no bus, no database.
+class ServiceStartTest {
+
+    private static final Duration PATIENCE = Duration.ofSeconds(90);
+
+    @TempDir
+    private Path folder = Path.of("");
+
+    @ParameterizedTest
+    @ValueSource(strings = {"failover", "monitor", "notifier"})
+    void noServiceListensToOthersWithoutTlsAndLogin(String service) throws IOException {
+        ExternalCommand.Ended ended = run(service, "subscriptions: []\n", "quarkus.http.host=0.0.0.0");
+
+        assertThat(ended.output())
+                .contains("this service listens on 0.0.0.0 without TLS and login", "pgbaton.security.insecure=true")
+                .doesNotContain("Listening on");
+        assertThat(ended.status()).isNotZero();
+    }
+
+    @Test
+    void noTerminalObeysWhatOthersHaveWrittenIntoTheLog() throws IOException {
+        assertShown(complain().output());
+    }
+
+    /// Without the console, whose filter would change the line for the file, too.
+    @Test
+    void noTerminalObeysWhatOthersHaveWrittenIntoTheLogFile() throws IOException {
+        Path log = folder.resolve("notifier.log");
+
+        ExternalCommand.Ended ended = complain(
+                "quarkus.log.console.enabled=false", "quarkus.log.file.enabled=true", "quarkus.log.file.path=" + log);
+
+        assertThat(log).as(ended.output()).exists();
+        assertShown(Files.readString(log));
+    }
+
+    /// The notifier repeats in its log a key that it does not know. All services share the filter.
+    private ExternalCommand.Ended complain(String... settings) throws IOException {
+        return run("notifier", "subscriptions: []\n\"odd\\0\\e[2J\": 1\n", settings);
+    }
+
+    private static void assertShown(String log) {
+        assertThat(log).contains("odd\\x00").contains("\\x1b[2J").doesNotContain("\u001b[2J");
+    }
+
+    private ExternalCommand.Ended run(String service, String subscriptions, String... settings) throws IOException {
+        Path yaml = Files.writeString(folder.resolve("subscriptions.yaml"), subscriptions);
+        String own = service.equals("notifier") ? "pgbaton.notifier.subscriptions=" + yaml : "";
+        Path file = Files.writeString(
+                folder.resolve(service + ".properties"), """
+                pgbaton.bus=127.0.0.1:1
+                quarkus.http.port=0
+                quarkus.datasource.jdbc.url=jdbc:postgresql://127.0.0.1:1/none
+                %s
+                %s
+                """.formatted(own, String.join("\n", settings)));
+        Installation installation = Installation.find();
+        return ExternalCommand.tryToRun(
+                PATIENCE,
+                List.of(
+                        "env",
+                        "JAVA_HOME=" + installation.javaHome(),
+                        installation.program("pgbaton-" + service),
+                        "-f",
+                        file.toString()));
+    }
+}

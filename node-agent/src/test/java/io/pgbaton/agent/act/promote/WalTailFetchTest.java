@@ -1,0 +1,183 @@
+package io.pgbaton.agent.act.promote;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.pgbaton.agent.config.AgentConfig;
+import io.pgbaton.agent.config.AgentFile;
+import io.pgbaton.agent.peer.GrantMessage;
+import io.pgbaton.agent.peer.PeerHttp;
+import io.pgbaton.agent.peer.WalTailRequest;
+import io.pgbaton.agent.postgres.files.DataDirectory;
+import io.pgbaton.agent.tls.ClusterSecret;
+import io.pgbaton.agent.web.Listener;
+import io.pgbaton.agent.web.WebAnswer;
+import io.pgbaton.agent.web.WebRequest;
+import io.pgbaton.agent.web.WebSite;
+import io.pgbaton.contracts.decision.Decision;
+import io.pgbaton.contracts.id.Lsn;
+import io.pgbaton.contracts.id.NodeId;
+import io.pgbaton.contracts.id.Timeline;
+import io.pgbaton.contracts.report.FreezeAnswer;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// A candidate fetches the end of the log (rule F5a) from somebody who answers what he likes.
+class WalTailFetchTest {
+
+    private static final String SECRET = "of this cluster and no other";
+    private static final String NOT_SIGNED = "not signed with this cluster's cluster_secret";
+    private static final String NO_PAGE = "is no page of this log";
+    private static final int PAGE = 8192;
+    private static final int ADDRESS_AT = 8;
+    private static final int SEGMENT = 4 * PAGE;
+    private static final short FORMAT = (short) 0xD110;
+    /// Where the candidate's own log ends.
+    private static final int END = PAGE + 100;
+
+    @TempDir
+    private Path folder = Path.of("");
+
+    @BeforeEach
+    void haveTheBeginningOfTheLog() throws IOException {
+        Files.createDirectories(folder.resolve("state"));
+        Files.createDirectories(data().wal());
+        Files.write(segment(), own());
+    }
+
+    @Test
+    void aGenuineTailIsLaidBehindTheOwnLog() throws IOException {
+        byte[] tail = tailOf(log());
+
+        WalTailFetch.Rescued rescued = fetch(tail, query -> signed(SECRET, query, tail));
+
+        assertThat(rescued.whole()).as(rescued.words()).isTrue();
+        assertThat(segment()).hasBinaryContent(log());
+    }
+
+    @Test
+    void nothingIsWrittenOfATailThatNoMemberHasSigned() throws IOException {
+        byte[] tail = tailOf(log());
+        byte[] changed = tail.clone();
+        changed[0] = 'y';
+
+        assertRefused(fetch(tail, _ -> Map.of()), NOT_SIGNED);
+        assertRefused(fetch(tail, query -> signed("of some other cluster", query, tail)), NOT_SIGNED);
+        assertRefused(fetch(changed, query -> signed(SECRET, query, tail)), NOT_SIGNED);
+        // the answer to an earlier request for the same
+        assertRefused(fetch(tail, _ -> signed(SECRET, WalTailRequest.query(position()), tail)), NOT_SIGNED);
+    }
+
+    /// Only the last page is wrong: those before it are not written either.
+    @Test
+    void nothingIsWrittenOfASignedTailThatIsNotOfThisLog() throws IOException {
+        byte[] misplaced = tailOf(log());
+        misplaced[SEGMENT - PAGE - END + ADDRESS_AT] = 1;
+        byte[] foreign = tailOf(log());
+        foreign[SEGMENT - PAGE - END] = 7;
+        byte[] cut = tailOf(Arrays.copyOf(log(), SEGMENT - 1));
+
+        assertRefused(fetch(misplaced, query -> signed(SECRET, query, misplaced)), NO_PAGE);
+        assertRefused(fetch(foreign, query -> signed(SECRET, query, foreign)), NO_PAGE);
+        assertRefused(fetch(cut, query -> signed(SECRET, query, cut)), NO_PAGE);
+    }
+
+    private void assertRefused(WalTailFetch.Rescued rescued, String why) throws IOException {
+        assertThat(Arrays.mismatch(Files.readAllBytes(segment()), own()))
+                .as("the first byte in pg_wal that was changed")
+                .isEqualTo(-1);
+        try (Stream<Path> files = Files.list(data().wal())) {
+            assertThat(files.toList()).containsExactly(segment());
+        }
+        assertThat(rescued.whole()).isFalse();
+        assertThat(rescued.words()).contains(why);
+    }
+
+    /// `headers` are made of the request's query.
+    private WalTailFetch.Rescued fetch(byte[] tail, Function<String, Map<String, String>> headers) throws IOException {
+        WebSite site = new WebSite() {
+            @Override
+            public boolean waits(WebRequest request) {
+                return true;
+            }
+
+            @Override
+            public WebAnswer answer(WebRequest request) {
+                return WebAnswer.streamed(tail.length, out -> out.write(tail)).with(headers.apply(request.query()));
+            }
+        };
+        AgentConfig config = config();
+        InetSocketAddress anywhere = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
+        try (Listener other = Listener.start(anywhere, new Listener.Access(Optional.empty(), false), site)) {
+            Decision.Tail order = new Decision.Tail(new NodeId(1), "http://127.0.0.1:" + other.port(), 30_000, true);
+            return new WalTailFetch(config.local(), new PeerHttp(config, Optional.empty()), data())
+                    .fetch(order, position());
+        }
+    }
+
+    private AgentConfig config() throws IOException {
+        Path file = Files.writeString(
+                folder.resolve("agent.conf"), """
+                node_id=2
+                node_name='n2'
+                conninfo='host=db2 user=repmgr dbname=repmgr'
+                data_directory='%s'
+                state_directory='%s'
+                cluster='orders'
+                bus='127.0.0.1:9092'
+                cluster_secret='%s'
+                """.formatted(data().path(), folder.resolve("state"), SECRET));
+        return AgentFile.load(file).config();
+    }
+
+    private static Map<String, String> signed(String secret, String query, byte[] tail) {
+        String digest = HexFormat.of().formatHex(WalTailRequest.digest().digest(tail));
+        return Map.of(GrantMessage.SIGNATURE, WalTailRequest.signAnswer(new ClusterSecret(secret), query, digest));
+    }
+
+    private DataDirectory data() {
+        return new DataDirectory(folder.resolve("data"));
+    }
+
+    private Path segment() {
+        return data().wal().resolve("000000010000000000000000");
+    }
+
+    private static FreezeAnswer.Position position() {
+        return new FreezeAnswer.Position(new Timeline(1), new Lsn(END), new Lsn(END));
+    }
+
+    /// The candidate's segment: zeros behind its end.
+    private static byte[] own() {
+        return Arrays.copyOf(Arrays.copyOf(log(), END), SEGMENT);
+    }
+
+    private static byte[] tailOf(byte[] log) {
+        return Arrays.copyOfRange(log, END, log.length);
+    }
+
+    /// The old primary's segment.
+    private static byte[] log() {
+        byte[] rows = new byte[SEGMENT];
+        Arrays.fill(rows, (byte) 'x');
+        ByteBuffer pages = ByteBuffer.wrap(rows).order(ByteOrder.nativeOrder());
+        for (int at = 0; at < SEGMENT; at += PAGE) {
+            pages.putShort(at, FORMAT);
+            pages.putLong(at + ADDRESS_AT, at);
+        }
+        return rows;
+    }
+}

@@ -1,0 +1,58 @@
+package io.pgbaton.agent.real;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.pgbaton.fleet.process.ExternalCommand;
+import io.pgbaton.fleet.process.Folders;
+import io.pgbaton.fleet.process.FreePort;
+import io.pgbaton.fleet.process.OsUser;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/// Who owns the state directory can change what the node has promised, and hold its lock.
+class ForeignStateTest {
+
+    private final OsUser user = OsUser.forServers();
+    private final Path folder = Folders.temporary("foreign");
+
+    @AfterEach
+    void end() {
+        Folders.delete(folder);
+    }
+
+    @Test
+    void anAgentDoesNotStartInAnotherUsersStateDirectory() throws IOException {
+        Path state = anothersAndOpenToAll();
+        assertThat(Files.getOwner(state).getName()).isNotEqualTo(user.name());
+        Path file = Files.writeString(folder.resolve("agent.conf"), """
+                node_id=3
+                node_name=n3
+                cluster=foreign
+                witness=true
+                bus='127.0.0.1:1'
+                http_listen='127.0.0.1:%d'
+                state_directory='%s'
+                """.formatted(FreePort.next(), state));
+        user.own(file);
+
+        ExternalCommand.Ended ended =
+                ExternalCommand.tryToRun(Duration.ofMinutes(1), user.command(AgentProgram.commandLine(file)));
+
+        assertThat(ended.output()).contains("pgbaton-agent: state_directory " + state + " is another user's");
+        assertThat(ended.status()).isEqualTo(1);
+    }
+
+    /// Only root can make one; others take the system's.
+    private Path anothersAndOpenToAll() throws IOException {
+        if (!user.switchTo()) {
+            return Path.of("/tmp");
+        }
+        Path state = Files.createDirectory(folder.resolve("state"));
+        return Files.setPosixFilePermissions(state, PosixFilePermissions.fromString("rwxrwxrwx"));
+    }
+}

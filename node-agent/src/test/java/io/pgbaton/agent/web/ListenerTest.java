@@ -1,0 +1,100 @@
+package io.pgbaton.agent.web;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.SocketException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/// The bounds on what clients can make an agent hold, as a client meets them.
+class ListenerTest {
+
+    private static final String ANSWERED = "HTTP/1.1 200";
+    private static final int PATIENCE_MILLIS = 30_000;
+
+    private final List<Socket> clients = new ArrayList<>();
+
+    @AfterEach
+    void hangUp() throws IOException {
+        for (Socket client : clients) {
+            client.close();
+        }
+    }
+
+    @Test
+    void headersOfMoreThanEightKilobytesAreRefused() throws IOException {
+        try (Listener listener = listener()) {
+            assertThat(ask(connect(listener), 8_000)).startsWith(ANSWERED);
+            assertThat(ask(connect(listener), 8_200)).startsWith("HTTP/1.1 431");
+        }
+    }
+
+    @Test
+    void noMoreThanSixtyFourConnectionsAreKeptAndANewOneGetsIn() throws IOException {
+        try (Listener listener = listener()) {
+            for (int client = 0; client < 100; client++) {
+                assertThat(ask(connect(listener), 1)).startsWith(ANSWERED);
+            }
+
+            int kept = 0;
+            for (Socket client : clients) {
+                if (ask(client, 1).startsWith(ANSWERED)) {
+                    kept++;
+                }
+            }
+            assertThat(kept).as("connections that are still served").isBetween(1, 64);
+        }
+    }
+
+    private static Listener listener() throws IOException {
+        WebSite site = new WebSite() {
+            @Override
+            public boolean waits(WebRequest request) {
+                return false;
+            }
+
+            @Override
+            public WebAnswer answer(WebRequest request) {
+                return WebAnswer.text(200, "here\n");
+            }
+        };
+        InetSocketAddress anywhere = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
+        return Listener.start(anywhere, new Listener.Access(Optional.empty(), false), site);
+    }
+
+    private Socket connect(Listener listener) throws IOException {
+        Socket client = new Socket(InetAddress.getLoopbackAddress(), listener.port());
+        clients.add(client);
+        client.setSoTimeout(PATIENCE_MILLIS);
+        return client;
+    }
+
+    /// The head of the answer to a request with so long a header; empty when the listener has hung up.
+    private static String ask(Socket client, int headerBytes) throws IOException {
+        String request = "HEAD / HTTP/1.1\r\nHost: localhost\r\nX-Long: " + "x".repeat(headerBytes) + "\r\n\r\n";
+        try {
+            client.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
+            InputStream answer = client.getInputStream();
+            StringBuilder head = new StringBuilder();
+            while (head.indexOf("\r\n\r\n") < 0) {
+                int letter = answer.read();
+                if (letter < 0) {
+                    return "";
+                }
+                head.append((char) letter);
+            }
+            return head.toString();
+        } catch (SocketException e) {
+            return "";
+        }
+    }
+}
