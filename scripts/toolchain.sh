@@ -172,7 +172,9 @@ build_programs() {
     fi
     : >"$repository/target/building"
     say "building (the first time also downloads the libraries: a few minutes) ..."
-    (cd "$repository" && exec "${maven[@]}" -B -ntp -Dquick -DskipTests -pl distribution,local-fleet -am package) \
+    # Java's second compiler would take one of two processors, and the build be over before that pays.
+    (cd "$repository" && MAVEN_OPTS="-XX:TieredStopAtLevel=1 ${MAVEN_OPTS:-}" \
+        exec "${maven[@]}" -B -ntp -Dquick -Dmaven.test.skip -pl distribution,local-fleet -am package) \
         </dev/null >"$log" 2>&1 &
     local build=$!
     trap 'kill "$build" 2>/dev/null; exit 130' INT TERM
@@ -223,9 +225,10 @@ run_fleet() {
     local main=$1 jars
     shift
     jars=("$repository"/local-fleet/target/local-fleet-*.jar)
+    # a cache for monitor and notifier takes longer to make than it saves somebody who waits for one fleet
     exec "$JAVA_HOME/bin/java" -Xmx192m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData \
         --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow \
-        -Dpgbaton.repository="$repository" -cp "${jars[0]}:$repository/local-fleet/target/lib/*" "$main" "$@"
+        -Dpgbaton.cached=cli,agent,failover -Dpgbaton.repository="$repository" -cp "${jars[0]}:$repository/local-fleet/target/lib/*" "$main" "$@"
 }
 
 # Exports CHROMIUM, the browser that the tests of the page drive.

@@ -133,6 +133,21 @@ class LauncherTest {
     }
 
     @Test
+    void onlyTheProgramsThatAreNamedAreTrained() throws Exception {
+        Path tools = Files.createDirectories(directory.resolve("tools"));
+        executable(tools.resolve("sleep"), "#!/bin/sh\n");
+        String java = java("25");
+        executable(Path.of(java, "bin", "java"), "#!/bin/sh\necho cache >\"$PGBATON_AOT_OUTPUT\"\necho started in\n");
+        Map<String, String> environment = Map.of("JAVA_HOME", java, "PATH", tools + ":" + System.getenv("PATH"));
+
+        Ended trained = run(environment, "pgbaton-aot", "failover");
+
+        assertThat(trained.out().lines()).singleElement().asString().contains("lib/failover/failover.aot made");
+        assertThat(trained.err()).isEmpty();
+        assertThat(run(environment, "pgbaton-aot", "server").err()).contains("there is no program server");
+    }
+
+    @Test
     void anAgentHasItsMemoryBounds() throws Exception {
         Ended ended = run(Map.of("JAVA_HOME", java("25")), "pgbaton-agent", "-f", "x.conf");
 

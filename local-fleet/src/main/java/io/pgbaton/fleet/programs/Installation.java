@@ -10,7 +10,9 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Where the programs of a fleet are. `distribution` is the unpacked one, with `bin` and `lib`; `fleetJars` is the
@@ -60,6 +62,7 @@ public record Installation(Path javaHome, Path distribution, String fleetJars) {
 
     /// Makes the ahead-of-time caches when that of the agent or of the failover service is missing or older than its
     /// jars: an agent that was killed has to be back within its lease, and half of its start is loading classes.
+    /// Of all programs, or of those in the system property `pgbaton.cached`, with commas between them.
     /// False when they are there already, or cannot be made; everything works without, only slower.
     public boolean cache() {
         Path libraries = distribution.resolve("lib");
@@ -68,10 +71,10 @@ public record Installation(Path javaHome, Path distribution, String fleetJars) {
         if (made || !Files.isWritable(libraries.resolve("agent"))) {
             return false;
         }
-        return ExternalCommand.tryToRun(
-                                Duration.ofMinutes(5), List.of("env", "JAVA_HOME=" + javaHome, program("pgbaton-aot")))
-                        .status()
-                == 0;
+        List<String> command = new ArrayList<>(List.of("env", "JAVA_HOME=" + javaHome, program("pgbaton-aot")));
+        Optional.ofNullable(System.getProperty("pgbaton.cached"))
+                .ifPresent(parts -> command.addAll(List.of(parts.split(",", -1))));
+        return ExternalCommand.tryToRun(Duration.ofMinutes(5), command).status() == 0;
     }
 
     private static boolean isYoungest(Path cache, Path folder) {
