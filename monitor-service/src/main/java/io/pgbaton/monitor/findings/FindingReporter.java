@@ -16,6 +16,7 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /// Looks at the fleet, opens and resolves findings in the history's database, and tells them. What is open is
@@ -37,12 +38,12 @@ final class FindingReporter {
         ledger.forget();
     }
 
-    /// Answers what is open now.
-    List<OpenFinding> look(List<ClusterNow> fleet) throws SQLException {
+    /// Answers what is open now. The fleet is asked for when the database has answered, which may take a while.
+    List<OpenFinding> look(Supplier<List<ClusterNow>> fleet) throws SQLException {
         List<OpenFinding> open = database.transact(FindingTable::open);
         Map<ClusterId, List<OpenFinding>> byCluster =
                 open.stream().collect(Collectors.groupingBy(OpenFinding::cluster));
-        List<FindingChange> changes = fleet.stream()
+        List<FindingChange> changes = fleet.get().stream()
                 .flatMap(now ->
                         ledger.look(now, byCluster.getOrDefault(now.picture().cluster(), List.of())).stream())
                 .toList();

@@ -78,7 +78,7 @@ public class FindingWatch {
     private void look() {
         try {
             if (fleet.isCurrent()) {
-                open = reporter.look(fleet.now());
+                open = reporter.look(fleet::now);
                 looked = fleet.instant();
                 count();
             } else {

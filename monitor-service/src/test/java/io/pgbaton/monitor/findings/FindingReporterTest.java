@@ -75,17 +75,17 @@ class FindingReporterTest {
             FindingReporter first = new FindingReporter(database(server), nowhere);
             FindingReporter second = new FindingReporter(database(server), bus);
             for (int at : List.of(0, 20, 40)) {
-                first.look(lagging(at, 40 * MB));
-                assertThat(second.look(lagging(at, 40 * MB))).hasSize(at == 40 ? 1 : 0);
+                first.look(() -> lagging(at, 40 * MB));
+                assertThat(second.look(() -> lagging(at, 40 * MB))).hasSize(at == 40 ? 1 : 0);
             }
             first.tell(); // Kafka is away from here, and this monitor is killed then
             second.tell();
             FindingReporter third = new FindingReporter(database(server), bus);
             for (int at : List.of(60, 90, 121)) {
-                third.look(lagging(at, 0));
+                third.look(() -> lagging(at, 0));
                 third.tell();
             }
-            second.look(lagging(125, 0));
+            second.look(() -> lagging(125, 0));
             second.tell();
 
             List<ClusterEvent> told = read(events, 2);
@@ -139,16 +139,16 @@ class FindingReporterTest {
         try (EventWriter nowhere = new EventWriter(BusAddress.plain("127.0.0.1:1"))) {
             FindingReporter reporter = new FindingReporter(database(server), nowhere);
             List<ClusterNow> other = lagging(0, 40 * MB);
-            reporter.look(other);
+            reporter.look(() -> other);
             server.stop(StopMode.IMMEDIATE);
             try {
-                reporter.look(lagging(40, 40 * MB));
+                reporter.look(() -> lagging(40, 40 * MB));
                 throw new AssertionError("it is away");
             } catch (SQLException expected) {
                 server.start();
             }
 
-            assertThat(reporter.look(lagging(45, 40 * MB))).isNotEmpty();
+            assertThat(reporter.look(() -> lagging(45, 40 * MB))).isNotEmpty();
         }
     }
 }
