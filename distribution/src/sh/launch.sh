@@ -61,7 +61,12 @@ choose_collector() {
                 ;;
             -Xmx*[gG] | -Xmx[1-9][0-9][0-9][0-9]*[mM])
                 collector="-XX:+UseG1GC -XX:MaxGCPauseMillis=100 -XX:G1HeapRegionSize=4m"
-                collector="$collector -XX:MaxTenuringThreshold=1 -XX:MinHeapFreeRatio=70 -XX:-G1UseAdaptiveIHOP"
+                collector="$collector -XX:MaxTenuringThreshold=1 -XX:-G1UseAdaptiveIHOP"
+                # the JVM refuses a least share above the most
+                case $PGBATON_JAVA_OPTS in
+                    *HeapFreeRatio*) ;;
+                    *) collector="$collector -XX:MinHeapFreeRatio=70" ;;
+                esac
                 ;;
         esac
     done

@@ -166,6 +166,17 @@ class LauncherTest {
     }
 
     @Test
+    void aLargeHeapGetsNoFreeShareOfOursBesideTheOperators() throws Exception {
+        String java = java("25");
+
+        Ended usual = run(Map.of("JAVA_HOME", java, "PGBATON_JAVA_OPTS", "-Xmx1g"), "pgbaton");
+        Ended own = run(Map.of("JAVA_HOME", java, "PGBATON_JAVA_OPTS", "-Xmx1g -XX:MaxHeapFreeRatio=50"), "pgbaton");
+
+        assertThat(usual.out().lines()).contains("-XX:+UseG1GC", "-XX:MinHeapFreeRatio=70");
+        assertThat(own.out().lines()).contains("-XX:+UseG1GC").doesNotContain("-XX:MinHeapFreeRatio=70");
+    }
+
+    @Test
     void aCacheBesideTheJarsIsUsed() throws Exception {
         Path cache = Files.createFile(home.resolve("lib/cli/cli.aot"));
 
