@@ -84,6 +84,7 @@ final class FleetBench implements Runnable {
     @Override
     public void run() {
         Installation installation = Installation.find();
+        installation.cache(List.of("monitor"));
         try (Teardown teardown = Teardown.begin()) {
             Path folder = teardown.of(Folders.temporary("bench"), Folders::delete);
             KafkaBroker broker = teardown.of(KafkaBroker.startIn(folder.resolve("kafka")), KafkaBroker::close);
@@ -163,6 +164,8 @@ final class FleetBench implements Runnable {
         String day = "/api/v1/clusters/cluster-00007/series?from="
                 + Clock.systemUTC().instant().minus(Duration.ofDays(1));
         figures.addAll(calls(monitor, "last day of a cluster", day));
+        figures.addAll(calls(monitor, "first page, asked again", FIRST_PAGE));
+        figures.addAll(calls(monitor, "last day, asked again", day));
         figures.add(new Measurement("that day's answer", monitor.get(day).length() / 1e3, "kB", ""));
         return figures;
     }

@@ -12,12 +12,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Where the programs of a fleet are. `distribution` is the unpacked one, with `bin` and `lib`; `fleetJars` is the
 /// class path of this very program, for the broker and the sinks.
 public record Installation(Path javaHome, Path distribution, String fleetJars) {
+
+    private static final String ALL_PROGRAMS = "cli,agent,failover,monitor,notifier";
 
     /// The repository this was built in, from the system property that `./sandbox` sets.
     private static final String REPOSITORY = "pgbaton.repository";
@@ -60,20 +61,24 @@ public record Installation(Path javaHome, Path distribution, String fleetJars) {
         return new Installation(javaHome, copied, jars + "/*");
     }
 
-    /// Makes the ahead-of-time caches when that of the agent or of the failover service is missing or older than its
-    /// jars: an agent that was killed has to be back within its lease, and half of its start is loading classes.
-    /// Of all programs, or of those in the system property `pgbaton.cached`, with commas between them.
-    /// False when they are there already, or cannot be made; everything works without, only slower.
+    /// [#cache(List)] of all programs, or of those in the system property `pgbaton.cached`, with commas between them.
     public boolean cache() {
+        return cache(List.of(System.getProperty("pgbaton.cached", ALL_PROGRAMS).split(",", -1)));
+    }
+
+    /// Makes the ahead-of-time caches of these programs where one is missing or older than its jars: an agent that
+    /// was killed has to be back within its lease, and half of its start is loading classes. False when they are
+    /// there already, or cannot be made; everything works without, only slower.
+    public boolean cache(List<String> programs) {
         Path libraries = distribution.resolve("lib");
-        boolean made = Stream.of("agent", "failover")
-                .allMatch(part -> isYoungest(libraries.resolve(part).resolve(part + ".aot"), libraries.resolve(part)));
-        if (made || !Files.isWritable(libraries.resolve("agent"))) {
+        List<String> stale = programs.stream()
+                .filter(part -> !isYoungest(libraries.resolve(part).resolve(part + ".aot"), libraries.resolve(part)))
+                .toList();
+        if (stale.isEmpty() || !Files.isWritable(libraries.resolve("agent"))) {
             return false;
         }
         List<String> command = new ArrayList<>(List.of("env", "JAVA_HOME=" + javaHome, program("pgbaton-aot")));
-        Optional.ofNullable(System.getProperty("pgbaton.cached"))
-                .ifPresent(parts -> command.addAll(List.of(parts.split(",", -1))));
+        command.addAll(stale);
         return ExternalCommand.tryToRun(Duration.ofMinutes(5), command).status() == 0;
     }
 
