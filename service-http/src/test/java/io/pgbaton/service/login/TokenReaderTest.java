@@ -103,9 +103,9 @@ class TokenReaderTest {
         AtomicReference<Instant> now = new AtomicReference<>(CLOCK.instant());
         TokenReader reader = new TokenReader(monitor(), now::get);
         String token = MadeToken.by(authority, "prod").written();
-        String[] parts = token.split("\\.");
+        String[] parts = token.split("\\.", -1);
         String[] bobs =
-                MadeToken.by(authority, "prod").with("sub", "bob").written().split("\\.");
+                MadeToken.by(authority, "prod").with("sub", "bob").written().split("\\.", -1);
         assertThat(reader.read(token)).isInstanceOf(LoginResult.Accepted.class);
 
         for (int again = 0; again < 2; again++) {
