@@ -61,17 +61,18 @@ public final class NewestSamples {
                 return;
             }
             Sample.Progress progress = sample.progress();
+            Instant at = sample.at();
+            Instant applied = progress.applied();
             isWritten = false;
             primary = sample.primary().value();
-            second = sample.at().getEpochSecond();
-            nano = sample.at().getNano();
+            second = at.getEpochSecond();
+            nano = at.getNano();
             primaryAt = progress.primaryAt().bytes();
             standbyAt =
                     progress.standbyAt() == null ? NONE : progress.standbyAt().bytes();
             replayed = progress.replayed() == null ? NONE : progress.replayed().bytes();
-            appliedSecond =
-                    progress.applied() == null ? NONE : progress.applied().getEpochSecond();
-            appliedNano = progress.applied() == null ? 0 : progress.applied().getNano();
+            appliedSecond = applied == null ? NONE : applied.getEpochSecond();
+            appliedNano = applied == null ? 0 : applied.getNano();
         }
 
         Sample handOut(Standby standby) {
