@@ -72,6 +72,8 @@ class LostTopicTest {
     private List<ScriptedAgent> threeNodes() {
         List<ScriptedAgent> agents = bus.nodes(3);
         agents.get(1).lsn += 4096;
+        // the standbys' copies are the only record of this position once the heartbeats are gone
+        agents.stream().skip(1).forEach(standby -> standby.storePositionOf(agents.getFirst()));
         return agents;
     }
 

@@ -247,8 +247,13 @@ public final class ScriptedAgent {
             return false;
         }
         granted = now.plus(World.RULES.silence());
-        primaryPosition = new PrimaryPosition(primary.term, new Timeline(primary.timeline), new Lsn(primary.lsn));
+        storePositionOf(primary);
         return true;
+    }
+
+    /// Stores the position that a primary sends with each grant request (rule F5b).
+    public void storePositionOf(ScriptedAgent primary) {
+        primaryPosition = new PrimaryPosition(primary.term, new Timeline(primary.timeline), new Lsn(primary.lsn));
     }
 
     /// What it wants written into the decision log.
