@@ -45,7 +45,7 @@ final class OwnerGroup implements ConsumerRebalanceListener, AutoCloseable {
     }
 
     /// A zone failure can take the group coordinator and another failover service at once. The new coordinator gives
-    /// the dead member a full session, at least 6 s by default. A rebalance removes it after one lease.
+    /// the dead member a full session, at least 6 s by default. A rebalance removes it sooner.
     private void rebalanceAfterCoordinatorLoss() {
         Object count = heartbeatResponses.metricValue();
         long now = System.nanoTime();

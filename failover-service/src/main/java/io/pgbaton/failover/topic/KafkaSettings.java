@@ -24,6 +24,9 @@ public record KafkaSettings(BusAddress bus, int partitions, OptionalInt replicat
 
     /// A silent broker causes no error that would trigger a metadata refresh, so clients poll for new leaders.
     private static final int METADATA_MAX_AGE_MILLIS = 1_000;
+    /// After a zone failure, no cluster of a dead service can fail over until a rebalance has waited this long for it.
+    /// It is kept between half a lease and one lease.
+    private static final int REBALANCE_TIMEOUT_MILLIS = 1_500;
 
     public KafkaSettings {
         if (partitions < 1 || partitions > 1000) {
@@ -76,7 +79,9 @@ public record KafkaSettings(BusAddress bus, int partitions, OptionalInt replicat
         settings.put(ConsumerConfig.SESSION_TIMEOUT_MS_CONFIG, Math.toIntExact(session.toMillis()));
         settings.put(ConsumerConfig.HEARTBEAT_INTERVAL_MS_CONFIG, leaseMillis / 6);
         // also the rebalance timeout: a rebalance removes members that do not rejoin within this time
-        settings.put(ConsumerConfig.MAX_POLL_INTERVAL_MS_CONFIG, leaseMillis);
+        settings.put(
+                ConsumerConfig.MAX_POLL_INTERVAL_MS_CONFIG,
+                Math.clamp(REBALANCE_TIMEOUT_MILLIS, leaseMillis / 2, leaseMillis));
         settings.put(
                 ConsumerConfig.PARTITION_ASSIGNMENT_STRATEGY_CONFIG,
                 List.of(CooperativeStickyAssignor.class.getName()));
