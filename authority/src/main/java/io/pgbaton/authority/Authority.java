@@ -34,14 +34,14 @@ import org.bouncycastle.cert.X509v3CertificateBuilder;
 import org.bouncycastle.cert.jcajce.JcaX509ExtensionUtils;
 import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 
-/// Issues and revokes certificates (X.509, RFC 5280) with the key in an [AuthorityFolder].
+/// The fleet's CA. Issues and revokes X.509 certificates (RFC 5280) with the key in an [AuthorityFolder].
 public final class Authority {
 
     private static final Duration OWN_LIFE = Duration.ofDays(3650);
-    /// Clocks of hosts need not agree.
+    /// Certificates are backdated to tolerate clock skew.
     private static final Duration BEFORE = Duration.ofHours(1);
     private static final SecureRandom RANDOM = new SecureRandom();
-    /// Kafka knows who logs in by the common name alone.
+    /// Kafka identifies clients by common name only, so users must not have the name of a component.
     private static final Set<String> NOBODYS_NAMES =
             Set.of("agent", "server", "failover", "monitor", "notifier", "tokens");
 
@@ -55,16 +55,16 @@ public final class Authority {
         this.clock = clock;
     }
 
-    /// Throws a [CredentialsProblem] when there is none, others can read its secrets, or it does not know any more
-    /// what was revoked.
+    /// Opens the CA. Throws a [CredentialsProblem] if it does not exist, if its keys are readable by other users,
+    /// or if its revocation list is missing.
     public static Authority open(AuthorityFolder folder, InstantSource clock) {
         if (!Files.exists(folder.key())) {
             throw new CredentialsProblem(
                     Files.exists(folder.certificates())
-                            ? "the authority's key is not here: bring " + folder.key() + " back. If it is lost,"
-                                    + " `pgbaton security rotate authority prepare` makes another authority"
-                            : "there is no authority in " + folder.path()
-                                    + ": `pgbaton security init` makes one; it may also be on another host");
+                            ? "the CA key is missing: restore " + folder.key() + ". If the key is lost,"
+                                    + " run `pgbaton security rotate authority prepare` to create a new CA"
+                            : "no CA found in " + folder.path()
+                                    + ": run this command on the CA host, or run `pgbaton security init` to create a CA");
         }
         folder.problem().ifPresent(problem -> {
             throw new CredentialsProblem(problem);
@@ -74,19 +74,19 @@ public final class Authority {
         return SigningAuthority.find(List.of(first), folder.key())
                 .map(signing -> new Authority(folder, signing, clock))
                 .orElseThrow(() -> new CredentialsProblem(
-                        folder.key() + " is not the key of the first authority in " + folder.certificates()
-                                + ": `pgbaton security rotate authority use` ends what was interrupted"));
+                        folder.key() + " is not the key of the first CA certificate in " + folder.certificates()
+                                + ": run `pgbaton security rotate authority use` to complete the interrupted rotation"));
     }
 
-    /// Makes a new one for the fleet `name`, in a folder that has none yet.
+    /// Creates a CA for the fleet `name` in a directory that has none.
     public static Authority create(AuthorityFolder folder, String name, InstantSource clock) {
         if (!Identity.NAME.matcher(name).matches()) {
             throw new CredentialsProblem(
-                    "\"" + name + "\" is no name for a fleet: A-Z, a-z, 0-9, ., _ and - are allowed");
+                    "invalid fleet name \"" + name + "\": use only A-Z, a-z, 0-9, ., _ and -");
         }
-        // without a list it is one that was interrupted when it was made
+        // a key without a revocation list is left over from an interrupted creation
         if (Files.exists(folder.key()) && Files.exists(folder.revoked())) {
-            throw new CredentialsProblem(folder.path() + " has an authority already");
+            throw new CredentialsProblem(folder.path() + " already contains a CA");
         }
         try {
             PrivateFile.createFolder(folder.path());
@@ -99,12 +99,12 @@ public final class Authority {
             RevocationLists.write(folder, List::of, clock.instant());
             return open(folder, clock);
         } catch (IOException | GeneralSecurityException e) {
-            throw new CredentialsProblem("cannot write the authority's files: " + e.getMessage());
+            throw new CredentialsProblem("failed to write the CA files: " + e.getMessage());
         }
     }
 
-    /// Makes a second one, which everybody is to trust and which issues nothing yet. The key of the present one may be
-    /// lost: that is a reason to replace it. Again, it makes what is still missing.
+    /// Creates the next CA, which components trust but which does not issue certificates yet. This works even if
+    /// the current CA key is lost. Calling it again completes an interrupted attempt.
     public static void createNext(AuthorityFolder folder, InstantSource clock) {
         X509Certificate present = PemFile.certificates(folder.certificates()).getFirst();
         try {
@@ -116,12 +116,12 @@ public final class Authority {
             }
             RevocationLists.write(folder, List::of, clock.instant());
         } catch (IOException | GeneralSecurityException e) {
-            throw new CredentialsProblem("there is no second authority, do it again: " + e);
+            throw new CredentialsProblem("failed to create the new CA; repeat this step: " + e);
         }
     }
 
-    /// The certificate of a new authority of the fleet `name`. Its own name ends with a random number, which
-    /// tells it from the one that it will replace.
+    /// Creates a CA certificate for the fleet `name`. A random suffix in the subject distinguishes it from the CA
+    /// that it replaces.
     private static X509Certificate selfSigned(String name, KeyPair pair, Instant now) throws GeneralSecurityException {
         X500Principal self = new X500Principal(
                 "CN=pgbaton " + name + " " + serial().toString(16).substring(0, 8));
@@ -151,7 +151,7 @@ public final class Authority {
         return signing.certificate();
     }
 
-    /// The name it was created with.
+    /// Returns the fleet name that the CA was created with.
     public String fleet() {
         return fleetOf(certificate());
     }
@@ -160,7 +160,7 @@ public final class Authority {
         return authority.getSubjectX500Principal().getName().split(" ", 3)[1];
     }
 
-    /// Certifies that `key` is `identity`'s, which others reach at `hosts`: names and addresses of its TLS
+    /// Issues a certificate for `identity` and `key`. `hosts` are the host names and IP addresses of its TLS
     /// servers.
     public X509Certificate issue(Identity identity, PublicKey key, List<String> hosts, Duration life) {
         if (identity instanceof Identity.Person person) {
@@ -172,7 +172,7 @@ public final class Authority {
             String host = CertificateHosts.canonical(hosts.get(each));
             if (!CertificateHosts.isHost(host)) {
                 throw new CredentialsProblem(
-                        "\"" + host + "\" is no host's name or address: certificates are for single hosts");
+                        "\"" + host + "\" is not a valid host name or IP address; wildcards are not allowed");
             }
             names[each + 1] = new GeneralName(
                     CertificateHosts.isAddress(host) ? GeneralName.iPAddress : GeneralName.dNSName, host);
@@ -199,7 +199,7 @@ public final class Authority {
             PemFile.write(folder.issued().resolve(serial + ".crt"), PemFile.written(issued));
             return issued;
         } catch (IOException | GeneralSecurityException e) {
-            throw new CredentialsProblem("cannot issue a certificate for " + identity.uri() + ": " + e.getMessage());
+            throw new CredentialsProblem("failed to issue a certificate for " + identity.uri() + ": " + e.getMessage());
         }
     }
 
@@ -208,27 +208,29 @@ public final class Authority {
         boolean everything = person.role().equals(AccessRole.ADMIN.word())
                 && person.clusters().equals("*");
         if (NOBODYS_NAMES.contains(name)
-                // a broker's file that lost a backslash takes all of these for a part
+                // if a backslash is lost from the broker's principal mapping rule, it maps these prefixes to a
+                // component
                 || name.startsWith("agent")
                 || name.startsWith("server")
                 || (name.equals("admin") && !everything)) {
-            throw new CredentialsProblem("nobody may be called \"" + name
-                    + "\": a part of the fleet logs in to Kafka by that name, or one who may do everything there");
+            throw new CredentialsProblem("the user name \"" + name
+                    + "\" is reserved: Kafka uses it for a pgbaton component or a superuser");
         }
     }
 
-    /// These count no more from now on, and nor do those that were revoked before. What has the new lists
-    /// ([AuthorityFolder#revoked]) refuses them.
+    /// Adds serial numbers to the revocation lists. A component rejects these certificates once it has the new
+    /// lists ([AuthorityFolder#revoked]).
     public void revoke(List<BigInteger> serials) {
         revoke(() -> serials);
     }
 
-    /// The same, and meanwhile nobody gets a certificate by [#whileNobodyRevokes] that `serials` does not see.
+    /// Like [#revoke(List)], but evaluates `serials` under the revocation lock, so that it cannot miss a
+    /// certificate that is being renewed.
     public void revoke(Supplier<List<BigInteger>> serials) {
         RevocationLists.write(folder, serials, clock.instant());
     }
 
-    /// For who gives out certificates by others: what is revoked stays so until `work` is done. That must not revoke.
+    /// Runs `work` while no revocation can take place. Renewals use this. `work` itself must not revoke.
     public static <T> T whileNobodyRevokes(AuthorityFolder folder, Supplier<T> work) {
         return RevocationLists.whileNobodyRevokes(folder, work);
     }
@@ -239,7 +241,7 @@ public final class Authority {
                 issuer, serial(), Date.from(now.minus(BEFORE)), Date.from(now.plus(life)), subject, key);
     }
 
-    /// Random, so that nothing has to be counted (RFC 5280 allows 20 bytes).
+    /// Returns a random serial number, which avoids a stored counter. RFC 5280 allows 20 bytes.
     static BigInteger serial() {
         return new BigInteger(127, RANDOM).setBit(126);
     }

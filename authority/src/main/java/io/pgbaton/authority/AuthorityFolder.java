@@ -9,11 +9,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// The authority's own files. Who has [#key] can make himself any part of the fleet: it is for the host that
-/// issues certificates, and may be taken offline in between.
+/// The CA's files. Anyone with [#key] can impersonate any component, so it belongs only on the host that issues
+/// certificates and can be kept offline when not in use.
 public record AuthorityFolder(Path path) {
 
-    /// All authorities that the fleet trusts: the one that issues first, then others while they change.
+    /// All trusted CA certificates. The issuing CA comes first; others are present during a rotation.
     public Path certificates() {
         return path.resolve("fleet.crt");
     }
@@ -22,61 +22,61 @@ public record AuthorityFolder(Path path) {
         return path.resolve("fleet.key");
     }
 
-    /// Of the authority that everybody trusts already, and that issues nothing yet.
+    /// The key of the next CA, which is already trusted but does not issue certificates yet.
     public Path nextKey() {
         return path.resolve("fleet-next.key");
     }
 
-    /// Of the authority that issues nothing more, and can still revoke what it issued.
+    /// The key of the previous CA, which is kept to revoke the certificates that it issued.
     public Path formerKey() {
         return path.resolve("fleet-former.key");
     }
 
-    /// What to do when others can read one of the secrets here.
+    /// Returns an error message if one of the secret files is readable by other users.
     public Optional<String> problem() {
         return Stream.of(key(), nextKey(), formerKey(), heartbeatKeys(), nextHeartbeatKeys(), tokenKey())
                 .flatMap(secret -> PrivateFile.problem(secret).stream())
                 .findFirst();
     }
 
-    /// What the keys of all nodes' heartbeats are made from ([io.pgbaton.credentials.HeartbeatKeys]).
+    /// The master keys from which each node's heartbeat keys are derived ([io.pgbaton.credentials.HeartbeatKeys]).
     public Path heartbeatKeys() {
         return path.resolve("heartbeat.keys");
     }
 
-    /// The key that will sign heartbeats, while everybody learns it.
+    /// The next heartbeat keys, while they are being distributed.
     public Path nextHeartbeatKeys() {
         return path.resolve("heartbeat-next.keys");
     }
 
-    /// A copy of each certificate that was issued, by its serial number in hexadecimal: to revoke it by.
+    /// Holds a copy of every issued certificate, named by its hexadecimal serial number, so that it can be revoked.
     public Path issued() {
         return path.resolve("issued");
     }
 
-    /// A list for each authority that the fleet trusts, also when nothing is on it: PostgreSQL wants them all.
+    /// One revocation list for each trusted CA. PostgreSQL requires a list for each, even an empty one.
     public Path revoked() {
         return path.resolve("revoked.crl");
     }
 
-    /// What stands in [#revoked]. Throws a [CredentialsProblem] when that is gone: to go on with an empty list would
-    /// let in again whoever was ever sent away.
+    /// Reads [#revoked]. Throws a [CredentialsProblem] if it is missing, because continuing with an empty list
+    /// would make every revoked certificate valid again.
     public List<X509CRL> revocations() {
         List<X509CRL> lists = PemFile.revocations(revoked());
         if (lists.isEmpty()) {
             throw new CredentialsProblem(revoked()
-                    + " is gone, and with it what was revoked: copy the file of this name from the folder of any other part,"
-                    + " which has the same");
+                    + " (the certificate revocation list) is missing: copy the file of the same name from the credentials"
+                    + " directory of any component");
         }
         return lists;
     }
 
-    /// Until when parts are renewed whose certificate has ended ([io.pgbaton.authority.join.Readmission]).
+    /// The time until which expired certificates can be renewed ([io.pgbaton.authority.join.Readmission]).
     public Path readmission() {
         return path.resolve("readmission");
     }
 
-    /// What login tokens are signed with.
+    /// The certificate of the key that signs login tokens.
     public Path tokenCertificate() {
         return path.resolve("token.crt");
     }
@@ -85,33 +85,33 @@ public record AuthorityFolder(Path path) {
         return path.resolve("token.key");
     }
 
-    /// Which key of tokens was made to replace another one, by its certificate's serial number in hexadecimal; gone
-    /// when the older ones are ended.
+    /// The hexadecimal serial number of the token key created by a rotation. Deleted when the older keys are
+    /// revoked.
     public Path tokenRotation() {
         return path.resolve("token.rotation");
     }
 
-    /// Who got a login token, by its serial number in hexadecimal.
+    /// Holds the owner of each login token, named by the token's hexadecimal serial number.
     public Path tokens() {
         return path.resolve("tokens");
     }
 
-    /// Join tokens, by their id; of each secret only a hash.
+    /// Holds the join tokens, named by ID. Only a hash of each secret is stored.
     public Path joins() {
         return path.resolve("joins");
     }
 
-    /// Whose names and addresses stand in certificates ([KnownHosts]).
+    /// The owner of each host name and address in an issued certificate ([KnownHosts]).
     public Path hosts() {
         return path.resolve("hosts");
     }
 
-    /// Addresses of the failover service that issues certificates, with commas between them.
+    /// The comma-separated URLs of the failover service that issues certificates.
     public Path issuer() {
         return path.resolve("issuer");
     }
 
-    /// What was done here, a line each ([AuthorityJournal]).
+    /// The CA's journal, with one line per operation ([AuthorityJournal]).
     public Path journal() {
         return path.resolve("journal");
     }

@@ -15,15 +15,14 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 
-/// What was done with the authority, whoever did it: the command line, which reaches no bus, and the failover
-/// service, which tells all of it as events.
+/// A journal of CA operations. Both the CLI, which has no Kafka access, and the failover service append to it. The
+/// failover service publishes the entries as events.
 public record AuthorityJournal(AuthorityFolder folder, InstantSource clock) {
 
-    /// `kind` is an [EventKind]'s name; `data` the same facts as in the sentence `details`, by name, and never
-    /// a secret.
+    /// `kind` is the name of an [EventKind]. `data` holds the facts of `details` by key, and never a secret.
     public record Entry(Instant at, String kind, ClusterId cluster, String details, Map<String, String> data) {}
 
-    /// `next` is the place behind them.
+    /// `next` is the file offset after these entries.
     public record Page(List<Entry> entries, long next) {}
 
     public void add(EventKind kind, ClusterId cluster, String details, Map<String, String> data) {
@@ -33,11 +32,11 @@ public record AuthorityJournal(AuthorityFolder folder, InstantSource clock) {
             PrivateFile.appendLines(folder.journal(), line);
         } catch (IOException e) {
             throw new CredentialsProblem(
-                    "it is done, and cannot be noted in " + folder.journal() + ": " + e.getMessage());
+                    "the operation succeeded, but could not be recorded in " + folder.journal() + ": " + e.getMessage());
         }
     }
 
-    /// Whole lines from a place in the file on, which is 0 or the end of an earlier page.
+    /// Reads the complete lines starting at `offset`, which is 0 or the end of an earlier page.
     public Page from(long place) throws IOException {
         byte[] all = Files.exists(folder.journal()) ? Files.readAllBytes(folder.journal()) : new byte[0];
         List<Entry> entries = new ArrayList<>();

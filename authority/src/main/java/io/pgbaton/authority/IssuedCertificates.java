@@ -19,11 +19,11 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// The copies in [AuthorityFolder#issued].
+/// The copies of issued certificates in [AuthorityFolder#issued].
 public record IssuedCertificates(AuthorityFolder folder) {
 
-    /// So long after its end somebody may still be let back in by one ([io.pgbaton.authority.join.Readmission]): a
-    /// fleet may be off for a year.
+    /// How long expired certificates are kept. They can still be used for readmission
+    /// ([io.pgbaton.authority.join.Readmission]) after a fleet was shut down for a year.
     private static final Duration KEPT = Duration.ofDays(400);
 
     public List<X509Certificate> all() {
@@ -33,18 +33,19 @@ public record IssuedCertificates(AuthorityFolder folder) {
                     .sorted(Comparator.comparing(X509Certificate::getNotBefore))
                     .toList();
         } catch (IOException e) {
-            throw new CredentialsProblem(folder.issued() + " cannot be read: " + e.getMessage());
+            throw new CredentialsProblem("failed to read " + folder.issued() + ": " + e.getMessage());
         }
     }
 
-    /// The last one of each identity, by its address. A part has others: of each pair of keys that it had.
+    /// Returns the latest certificate of each identity, by URI. A component has one certificate for each key it has
+    /// had.
     public Map<String, X509Certificate> newest() {
         Map<String, X509Certificate> newest = new TreeMap<>();
         all().forEach(one -> Identity.of(one).ifPresent(identity -> newest.put(identity.uri(), one)));
         return newest;
     }
 
-    /// Serial numbers of all that count no more before their end, also those of tokens.
+    /// Returns the serial numbers of all revoked certificates and tokens.
     public Set<BigInteger> revoked() {
         return folder.revocations().stream()
                 .flatMap(list -> Stream.ofNullable(list.getRevokedCertificates()))
@@ -52,15 +53,15 @@ public record IssuedCertificates(AuthorityFolder folder) {
                 .collect(Collectors.toUnmodifiableSet());
     }
 
-    /// Those of `identity` that have neither ended nor were revoked.
+    /// Returns the certificates of `identity` that are neither expired nor revoked.
     public List<X509Certificate> inForce(Identity identity, Instant now) {
         return notRevoked(identity).stream()
                 .filter(one -> now.isBefore(one.getNotAfter().toInstant()))
                 .toList();
     }
 
-    /// Also those that have ended: a node is heard for a while longer, its key of heartbeats still fits, and it may be
-    /// let back in.
+    /// Includes expired certificates, which still have a grace period, valid heartbeat keys and a chance of
+    /// readmission.
     public List<X509Certificate> notRevoked(Identity identity) {
         Set<BigInteger> revoked = revoked();
         return all().stream()
@@ -73,8 +74,8 @@ public record IssuedCertificates(AuthorityFolder folder) {
         return serial.toString(16);
     }
 
-    /// Removes those that ended a while ago: nobody has to revoke them. A node's stay until they are revoked: the
-    /// keys of heartbeats that go with them know no end, and are ended by the serial number alone.
+    /// Deletes certificates that expired long ago. Node certificates are kept until they are revoked, because their
+    /// heartbeat keys never expire and can be revoked only by serial number.
     public void forgetEnded(Instant now) {
         Set<BigInteger> revoked = revoked();
         for (X509Certificate one : all()) {
@@ -84,7 +85,7 @@ public record IssuedCertificates(AuthorityFolder folder) {
                 try {
                     Files.deleteIfExists(folder.issued().resolve(hex(one.getSerialNumber()) + ".crt"));
                 } catch (IOException e) {
-                    throw new CredentialsProblem(folder.issued() + " cannot be tidied: " + e.getMessage());
+                    throw new CredentialsProblem("failed to clean up " + folder.issued() + ": " + e.getMessage());
                 }
             }
         }

@@ -9,8 +9,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/// Who has which name or address in a certificate, first come, first served: a node that could have any would
-/// answer as the failover service, or as another node's server. A line is `db1.example.org
+/// Records which identity first obtained a certificate for each host name or address. Without this check, a node
+/// could impersonate the failover service or another node. A line looks like `db1.example.org
 /// pgbaton://prod/node/orders/1`.
 public record KnownHosts(Path file) {
 
@@ -28,7 +28,7 @@ public record KnownHosts(Path file) {
         }
     }
 
-    /// Whose `host` is, when it is somebody else's than `identity`'s.
+    /// Returns the owner of `host` if it belongs to an identity other than `identity`.
     public Optional<String> takenBy(String host, Identity identity) throws IOException {
         List<String> owners = CertificateHosts.LOCAL.contains(host)
                 ? List.of()
@@ -43,7 +43,7 @@ public record KnownHosts(Path file) {
                 : owners.stream().findFirst();
     }
 
-    /// Whether a service of this kind has had a certificate with `host` in it.
+    /// Whether a service of this kind has been issued a certificate for `host`.
     public boolean isOf(String host, Identity.Kind kind) throws IOException {
         String canonical = CertificateHosts.canonical(host);
         return lines().stream()

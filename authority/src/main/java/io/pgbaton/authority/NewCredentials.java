@@ -18,21 +18,21 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 
-/// Makes the whole [CredentialsFolder] of a part on the host of the authority: new keys, their certificates,
-/// and what else that part needs.
+/// Writes a component's complete [CredentialsFolder] on the CA host: new keys, their certificates and trust
+/// material.
 public record NewCredentials(Authority authority, Duration life) {
 
-    /// Certificates are renewed after two thirds of it.
+    /// Certificates are renewed after two thirds of this period.
     public static final Duration USUAL_LIFE = Duration.ofDays(90);
 
-    /// Kafka's brokers and the history's server do not renew theirs by themselves.
+    /// Kafka brokers and the history database do not renew their certificates automatically.
     private static final Duration SERVERS_LIFE = Duration.ofDays(365);
 
     public static Duration lifeOf(Identity identity) {
         return identity instanceof Identity.Server ? SERVERS_LIFE : USUAL_LIFE;
     }
 
-    /// `hosts` are the names and addresses by which others reach it. A folder that is there gets new keys.
+    /// Writes the credentials, replacing any existing keys. `hosts` are the component's host names and addresses.
     public CredentialsFolder write(Identity identity, List<String> hosts, Path path) {
         CredentialsFolder folder = new CredentialsFolder(path);
         try {
@@ -50,16 +50,16 @@ public record NewCredentials(Authority authority, Duration life) {
             folder.writeKeyStore();
             return folder;
         } catch (IOException e) {
-            throw new CredentialsProblem("cannot write the credentials in " + path + ": " + e.getMessage());
+            throw new CredentialsProblem("failed to write the credentials in " + path + ": " + e.getMessage());
         }
     }
 
-    /// Makes the decision key that will be used next.
+    /// Creates the next decision key.
     public void writeNextDecisions(Identity identity, CredentialsFolder folder) {
         try {
             replace(folder.nextDecisions(), identity, FreshKeys.forDecisions(), List.of());
         } catch (IOException e) {
-            throw new CredentialsProblem("cannot write the credentials in " + folder.path() + ": " + e.getMessage());
+            throw new CredentialsProblem("failed to write the credentials in " + folder.path() + ": " + e.getMessage());
         }
     }
 
@@ -83,18 +83,18 @@ public record NewCredentials(Authority authority, Duration life) {
         }
     }
 
-    /// Tells a part in a folder on this host whom to trust now, and its keys of heartbeats.
+    /// Updates the CA certificates, revocation lists and heartbeat keys of a component on this host.
     static void refresh(AuthorityFolder from, Identity identity, CredentialsFolder folder) {
         try {
             writeTrust(
                     from, identity, PemFile.certificates(folder.certificate()).getFirst(), folder);
         } catch (IOException e) {
-            throw new CredentialsProblem("cannot write the credentials in " + folder.path() + ": " + e.getMessage());
+            throw new CredentialsProblem("failed to write the credentials in " + folder.path() + ": " + e.getMessage());
         }
     }
 
-    /// What a part may know of the heartbeats' keys. A node's go with its certificate `own`: who
-    /// revokes the one ends the others.
+    /// Returns the heartbeat keys that a component may have. A node's keys are bound to its certificate, so
+    /// revoking the certificate also revokes them.
     public static HeartbeatKeys heartbeatKeys(AuthorityFolder folder, Identity identity, X509Certificate own) {
         HeartbeatKeys all = HeartbeatKeys.read(folder.heartbeatKeys());
         return switch (identity) {

@@ -8,15 +8,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/// Ends certificates and login tokens before their time: `by` whom stands in the journal.
+/// Revokes certificates and login tokens, and records the user `by` in the journal.
 public record Revocation(Authority authority, SecurityFolder fleet, String by) {
 
-    /// `what` follows "revoked" there, and `about` has it by name: `identity` or `person`.
+    /// `description` follows "revoked" in the journal message. `data` contains `identity` or `person`.
     public void run(List<BigInteger> serials, ClusterId cluster, String what, Map<String, String> about) {
         run(() -> serials, cluster, what, about);
     }
 
-    /// The same with those that there are at that moment.
+    /// Evaluates `serials` under the revocation lock.
     public void run(Supplier<List<BigInteger>> serials, ClusterId cluster, String what, Map<String, String> about) {
         authority.revoke(serials);
         Map<String, String> facts = new HashMap<>(about);

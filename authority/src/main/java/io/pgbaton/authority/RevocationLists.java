@@ -27,28 +27,28 @@ import javax.security.auth.x500.X500Principal;
 import org.bouncycastle.asn1.x509.CRLReason;
 import org.bouncycastle.cert.jcajce.JcaX509v2CRLBuilder;
 
-/// [AuthorityFolder#revoked]. Serial numbers are random, so each list has them all, whoever issued them.
+/// Writes [AuthorityFolder#revoked]. Serial numbers are random, so every CA's list contains all revoked ones.
 final class RevocationLists {
 
-    /// They are replaced when they change, and never by their age.
+    /// The lists are replaced only when they change, so they must not expire.
     private static final Duration LIFE = Duration.ofDays(3650);
-    /// Clocks of hosts need not agree, and PostgreSQL lets nobody in by a list from the future.
+    /// Lists are backdated to tolerate clock skew: PostgreSQL rejects all clients if a list is dated in the future.
     private static final Duration BEFORE = Duration.ofDays(1);
 
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
     private RevocationLists() {}
 
-    /// Adds `more`, and writes a list of each authority whose key is here; that of one whose key is lost stays as it
-    /// was, since PostgreSQL wants them all. What was revoked before stays so, since then.
-    /// Of two who revoke at once neither undoes what the other one did.
+    /// Adds serial numbers and writes a list for each CA whose key is available. The list of a CA whose key is lost
+    /// is kept unchanged, because PostgreSQL needs one for every CA. Existing entries keep their revocation date.
+    /// Concurrent calls are serialized.
     static void write(AuthorityFolder folder, Supplier<List<BigInteger>> more, Instant now) {
         whileNobodyRevokes(folder, () -> {
             try {
                 writeAlone(folder, more.get(), now);
                 return folder;
             } catch (IOException | GeneralSecurityException e) {
-                throw new CredentialsProblem("cannot write " + folder.revoked() + ": " + e.getMessage());
+                throw new CredentialsProblem("failed to write " + folder.revoked() + ": " + e.getMessage());
             }
         });
     }
@@ -58,7 +58,7 @@ final class RevocationLists {
                 FileLock _ = await(file)) {
             return work.get();
         } catch (IOException e) {
-            throw new CredentialsProblem("cannot change " + folder.revoked() + ": " + e.getMessage());
+            throw new CredentialsProblem("failed to update " + folder.revoked() + ": " + e.getMessage());
         }
     }
 
@@ -71,7 +71,7 @@ final class RevocationLists {
             }
             if (System.nanoTime() - end >= 0) {
                 throw new IOException(
-                        "another command changes it, and has not ended for " + PATIENCE.toSeconds() + " s");
+                        "another command has held the lock for more than " + PATIENCE.toSeconds() + " s");
             }
             LockSupport.parkNanos(Duration.ofMillis(20).toNanos());
         }

@@ -11,11 +11,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// What `pgbaton security init` makes: the authority, and beside it a folder for each part. Those of parts on
-/// other hosts are carried there; the others are used where they are.
+/// The directory that `pgbaton security init` creates: the CA, and a credentials directory for each component.
+/// Credentials for other hosts are copied there; the rest are used in place.
 public record SecurityFolder(Path path) {
 
-    /// What is said of it stands in files that are read from elsewhere.
+    /// Makes the path absolute, because it is written to configuration files.
     public SecurityFolder {
         path = path.toAbsolutePath();
     }
@@ -34,12 +34,12 @@ public record SecurityFolder(Path path) {
                 }));
     }
 
-    /// The first token of an administrator.
+    /// The initial administrator token.
     public Path adminToken() {
         return path.resolve("admin.token");
     }
 
-    /// Those that are here; this folder itself, when it is a part's own.
+    /// Returns the credentials directories inside this one, or this directory if it is one itself.
     public List<CredentialsFolder> parts() {
         if (Files.exists(new CredentialsFolder(path).certificate())) {
             return List.of(new CredentialsFolder(path));
@@ -51,16 +51,16 @@ public record SecurityFolder(Path path) {
                     .toList();
         } catch (IOException e) {
             throw new CredentialsProblem(
-                    path + " cannot be read: `pgbaton security init` makes it, --folder says where it is");
+                    "failed to read " + path + ": run `pgbaton security init` to create it, or specify its location with --folder");
         }
     }
 
-    /// Whose folder it is.
+    /// Returns the identity that owns a credentials directory.
     public static Optional<Identity> identityOf(CredentialsFolder part) {
         return Identity.of(PemFile.certificates(part.certificate()).getFirst());
     }
 
-    /// Has the parts that are here know of a change at once. All others ask within minutes.
+    /// Updates the trust material of local components immediately. Remote components fetch it within minutes.
     public void tellParts() {
         for (CredentialsFolder part : parts()) {
             identityOf(part).ifPresent(identity -> NewCredentials.refresh(authority(), identity, part));

@@ -19,12 +19,12 @@ import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
 import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
-/// An authority's certificate with its key.
+/// A CA certificate and its private key.
 record SigningAuthority(X509Certificate certificate, PrivateKey key) {
 
     private static final String SIGNS = "SHA256withECDSA";
 
-    /// Those whose keys are here: one, or two while they change.
+    /// Returns the CAs whose keys are available: normally one, and two during a rotation.
     static List<SigningAuthority> all(AuthorityFolder folder) {
         List<X509Certificate> trusted = PemFile.certificates(folder.certificates());
         return Stream.of(folder.key(), folder.nextKey(), folder.formerKey())
@@ -33,7 +33,7 @@ record SigningAuthority(X509Certificate certificate, PrivateKey key) {
                 .toList();
     }
 
-    /// An empty file stands for a key that was lost.
+    /// An empty file marks a lost key.
     private static boolean isThere(Path key) {
         try {
             return Files.exists(key) && Files.size(key) > 0;
@@ -42,7 +42,7 @@ record SigningAuthority(X509Certificate certificate, PrivateKey key) {
         }
     }
 
-    /// The one among `trusted` that `file` has the key of.
+    /// Returns the CA in `trusted` whose key is in `file`.
     static Optional<SigningAuthority> find(List<X509Certificate> trusted, Path file) {
         PrivateKey key = PemFile.key(file);
         return trusted.stream()

@@ -27,12 +27,11 @@ import org.jose4j.jwt.JwtClaims;
 import org.jose4j.jwt.NumericDate;
 import org.jose4j.lang.JoseException;
 
-/// Makes login tokens: JWT (RFC 7519) signed by ES256, with the certificate of the token key in the header
-/// `x5c`, so that who trusts the fleet's authority can check them. `jti` is a serial number like those of
-/// certificates, and is revoked like them.
+/// Issues login tokens: JWTs (RFC 7519) signed with ES256. The `x5c` header carries the signing certificate, so any
+/// component that trusts the CA can verify a token. `jti` is a serial number and is revoked like a certificate.
 public final class TokenIssuer {
 
-    /// A token that lives longer than a person's task should be a certificate.
+    /// For longer periods, use a certificate.
     public static final Duration LONGEST = Duration.ofDays(365);
 
     private static final Duration KEY_LIFE = LONGEST.plusDays(90);
@@ -45,7 +44,7 @@ public final class TokenIssuer {
         this.folder = authority.folder();
     }
 
-    /// `text` is the token itself; `serial` its `jti`.
+    /// `text` is the token and `serial` is its `jti`.
     public record IssuedToken(String text, String serial, Instant until) {
 
         @Override
@@ -54,15 +53,15 @@ public final class TokenIssuer {
         }
     }
 
-    /// Who has a token, without the token.
+    /// The stored record of a token, without the token itself.
     public record Holder(String serial, String person, String role, String clusters, Instant until) {}
 
     public IssuedToken issue(String person, Grant grant, Duration life) {
         return issue(IssuedCertificates.hex(Authority.serial()), person, grant, life);
     }
 
-    /// For who has shown the certificate with the serial number `certificate`, which the token has, too: who revokes
-    /// the one ends the other.
+    /// Issues a token to a user who authenticated with the certificate whose serial number is `certificate`. The
+    /// token has the same serial number, so revoking the certificate also revokes the token.
     public IssuedToken exchange(String certificate, String person, Grant grant, Duration life) {
         return issue(certificate, person, grant, life);
     }
@@ -70,10 +69,10 @@ public final class TokenIssuer {
     private IssuedToken issue(String serial, String person, Grant grant, Duration life) {
         if (!Identity.NAME.matcher(person).matches()) {
             throw new CredentialsProblem(
-                    "\"" + person + "\" is no name for a person: A-Z, a-z, 0-9, ., _, @ and - are allowed");
+                    "invalid user name \"" + person + "\": use only A-Z, a-z, 0-9, ., _, @ and -");
         }
         if (life.isNegative() || life.isZero() || life.compareTo(LONGEST) > 0) {
-            throw new CredentialsProblem("a token is good for a second to " + LONGEST.toDays() + " days");
+            throw new CredentialsProblem("the validity of a token must be between 1 second and " + LONGEST.toDays() + " days");
         }
         Instant now = authority.clock().instant().truncatedTo(ChronoUnit.SECONDS);
         Instant until = now.plus(life);
@@ -99,12 +98,12 @@ public final class TokenIssuer {
                     JsonCodec.write(new Holder(serial, person, grant.role().word(), grant.clusters(), until)));
             return new IssuedToken(text, serial, until);
         } catch (JoseException | IOException e) {
-            throw new CredentialsProblem("cannot make a token: " + e.getMessage());
+            throw new CredentialsProblem("failed to create a token: " + e.getMessage());
         }
     }
 
-    /// The present one, when it is of the authority that issues now and outlives what it is to sign; else a new
-    /// one.
+    /// Returns the current key if the current CA issued it and it is valid through `until`. Otherwise creates a new
+    /// key.
     private Credentials.KeyPairOf keyFor(Instant until) {
         if (Files.exists(folder.tokenKey()) && Files.exists(folder.tokenCertificate())) {
             Credentials.KeyPairOf present = present();
@@ -127,13 +126,13 @@ public final class TokenIssuer {
                 PemFile.certificates(folder.tokenCertificate()), PemFile.key(folder.tokenKey()));
     }
 
-    /// Who the tokens are signed by.
+    /// Returns the identity that signs tokens.
     public Identity identity() {
         return new Identity.Server(authority.fleet(), "tokens");
     }
 
-    /// Signs from now on with a new key. Tokens that are out go on to count, until the certificate of their key
-    /// is revoked. Answers the serial number of the new one's.
+    /// Creates a new signing key and returns its certificate's serial number. Existing tokens remain valid until
+    /// the certificate of their key is revoked.
     public BigInteger replaceKey() {
         KeyPair pair = FreshKeys.forTls();
         X509Certificate certificate = authority.issue(identity(), pair.getPublic(), List.of(), KEY_LIFE);
@@ -142,11 +141,11 @@ public final class TokenIssuer {
             PemFile.write(folder.tokenCertificate(), PemFile.written(certificate));
             return certificate.getSerialNumber();
         } catch (IOException e) {
-            throw new CredentialsProblem("cannot write the token key: " + e.getMessage());
+            throw new CredentialsProblem("failed to write the token signing key: " + e.getMessage());
         }
     }
 
-    /// Of tokens that count, the next to end first.
+    /// Returns the valid tokens, ordered by expiry.
     public List<Holder> holders() {
         if (!Files.isDirectory(folder.tokens())) {
             return List.of();
@@ -160,7 +159,7 @@ public final class TokenIssuer {
                     .sorted(Comparator.comparing(Holder::until))
                     .toList();
         } catch (IOException e) {
-            throw new CredentialsProblem(folder.tokens() + " cannot be read: " + e.getMessage());
+            throw new CredentialsProblem("failed to read " + folder.tokens() + ": " + e.getMessage());
         }
     }
 

@@ -1,4 +1,5 @@
-/// The fleet's own certificate authority: who gets which certificate, and whose counts no more.
+/// The fleet's certificate authority (CA): issuing, renewing and revoking certificates, login tokens and join
+/// tokens.
 @NullMarked
 package io.pgbaton.authority;
 

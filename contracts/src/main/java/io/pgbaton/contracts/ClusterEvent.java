@@ -17,17 +17,18 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// Something that happened, in the past tense, for people and programs. `id` is unique for ever: a reader that sees
-/// it twice has seen one event. It goes into headers of mails and into addresses, so it has plain letters only.
-/// On the bus it is a CloudEvent; `kind` is a string so that an event kind added later passes through older readers
-/// unharmed.
+/// An event in a cluster, for operators and for consuming applications. In Kafka it is a CloudEvent.
 ///
-/// `at` is its writer's wall clock. `logged` is when the bus took it, by the broker's clock: a reader's to know
-/// from the record, null in what is written. Events are in order by that, since clocks of hosts need not agree.
+/// `id` is globally unique, so consumers can deduplicate by it. It is restricted to characters that are safe in
+/// e-mail headers and URLs. `kind` is a string so that older consumers can pass on kinds that were added later.
 ///
-/// `labels` are the cluster's, or those of the node that tells it, for who wants to hear of some clusters only.
+/// `at` is the producer's wall-clock time. `logged` is the broker's append time, which the consumer takes from the
+/// Kafka record; it is null when the event is written. Events are ordered by `logged`, because host clocks can
+/// differ.
 ///
-/// Texts are cut to a length that a page, a mail and a terminal can take.
+/// `labels` are the labels of the cluster, or of the reporting node, and let subscribers filter events.
+///
+/// Text is truncated to a length that suits the web UI, e-mail and terminals.
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record ClusterEvent(
         String id,
@@ -38,7 +39,7 @@ public record ClusterEvent(
         @Nullable Instant logged,
         Map<String, String> labels) {
 
-    /// The last logged first. Those of one instant stay as they stand: sort a list that has them in order already.
+    /// Orders events by append time, newest first. Ties keep their order, so the input must already order them.
     public static final Comparator<ClusterEvent> NEWEST_FIRST =
             Comparator.comparing(ClusterEvent::order).reversed();
 
@@ -54,7 +55,7 @@ public record ClusterEvent(
         labels = labels == null ? Map.of() : Labels.of(labels);
         if (!ID.matcher(id).matches()) {
             throw new IllegalArgumentException(
-                    "event id \"" + id + "\" is none: it has 1 to 100 of A-Z, a-z, 0-9, ., _, : and -");
+                    "invalid event id \"" + id + "\": use 1 to 100 characters from A-Z, a-z, 0-9, ., _, : and -");
         }
     }
 
@@ -70,21 +71,20 @@ public record ClusterEvent(
         return new ClusterEvent(id, datedBy(broker).at(), cluster, subject, outcome, broker, labels);
     }
 
-    /// Nothing happens after it was told. A clock that says so is a little ahead, or it is wrong: then the broker's
-    /// counts.
+    /// Replaces `at` with the broker's time if the producer's clock is more than a day ahead of it.
     public ClusterEvent datedBy(Instant broker) {
         return at.isAfter(broker.plus(AHEAD))
                 ? new ClusterEvent(id, broker, cluster, subject, outcome, logged, labels)
                 : this;
     }
 
-    /// What it is sorted by.
+    /// Returns the timestamp by which events are sorted.
     public Instant order() {
         return logged == null ? at : logged;
     }
 
-    /// About what: `node` is null for the cluster as a whole; `term` is the one in force; `request` is the
-    /// operator's.
+    /// What the event is about. `node` is null for the cluster as a whole, `term` is the current term, and
+    /// `request` is the operator request that caused the event.
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
     public record Subject(
             String kind,
@@ -97,7 +97,7 @@ public record ClusterEvent(
         }
     }
 
-    /// What came of it. `details` is a sentence for a person; `data` holds the same facts for programs.
+    /// The result. `details` is a human-readable message; `data` holds the same facts in machine-readable form.
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
     public record Outcome(boolean successful, Severity severity, String details, Map<String, String> data) {
 

@@ -43,95 +43,95 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/// What may stand in an event's `data`, and in which kinds of events. Every value is a text; any may be missing where
-/// it is not known. Programs build on these names: none that was released goes, or changes its meaning.
+/// The keys of an event's `data`, and the event kinds that use them. Every value is a string, and any key is absent
+/// if its value is unknown. The keys are a public interface: a released key is never removed or redefined.
 public enum EventFact {
-    REASON("why: one of docs/reasons.md, or what was wrong with a signature"),
-    TRACEPARENT("the trace of the change of primary that it belongs to (W3C Trace Context)"),
-    ADVICE("what a person can do", FAILOVER_HALTED, FAILOVER_REFUSED, FINDING_OPENED),
-    ALIVE("who still hears the primary", PRIMARY_AGENT_UNREACHABLE),
-    CANDIDATES("each standby, and why it was or was not chosen", NewPrimary.and(FAILOVER_HALTED)),
+    REASON("the reason code (see docs/reference/reasons.md), or why a signature was rejected"),
+    TRACEPARENT("the trace of the failover or switchover that the event belongs to (W3C Trace Context)"),
+    ADVICE("the recommended action", FAILOVER_HALTED, FAILOVER_REFUSED, FINDING_OPENED),
+    ALIVE("the nodes that are still in contact with the primary", PRIMARY_AGENT_UNREACHABLE),
+    CANDIDATES("each standby, and why it was or was not selected", NewPrimary.and(FAILOVER_HALTED)),
     LSN_GAP_BYTES(
             "bytes of the old primary's known WAL that the new timeline lacks; absent if unknown", NewPrimary.and()),
-    FORMER_PRIMARY("the id of the node that was primary before", NewPrimary.and()),
+    FORMER_PRIMARY("the ID of the previous primary", NewPrimary.and()),
     DETECTED_MS(
-            "milliseconds from the last moment at which clients could write until the election opened",
+            "milliseconds from the last successful write until the election started",
             NewPrimary.and()),
-    FROZEN_MS("likewise, until the standbys were frozen", NewPrimary.and()),
-    ANSWERED_MS("likewise, until they had said how far they are", NewPrimary.and()),
-    DECIDED_MS("likewise, until one was chosen", NewPrimary.and()),
-    PROMOTED_MS("likewise, until it was primary", NewPrimary.and()),
+    FROZEN_MS("milliseconds from the last successful write until the standbys were frozen", NewPrimary.and()),
+    ANSWERED_MS("milliseconds from the last successful write until the standbys reported their WAL positions", NewPrimary.and()),
+    DECIDED_MS("milliseconds from the last successful write until a candidate was selected", NewPrimary.and()),
+    PROMOTED_MS("milliseconds from the last successful write until the candidate was promoted", NewPrimary.and()),
     TIMELINE("the new primary's timeline", NewPrimary.and(STANDBY_PROMOTE)),
-    LSN("how far the new primary's log went when it was promoted", STANDBY_PROMOTE),
-    MILLIS("milliseconds that PostgreSQL took to promote", STANDBY_PROMOTE),
-    TAIL_BYTES("bytes of log that were fetched from another node before", STANDBY_PROMOTE),
-    TAIL_FAILED("why the end of the log could not be fetched", STANDBY_PROMOTE),
-    EXPLANATION("the whole explanation as JSON: docs/explain.md", DECISION_EXPLAINED),
-    PRIMARY("the id of the cluster's primary", STANDBY_REGISTER, WITNESS_REGISTER),
-    PRIMARY_NAME("its name", STANDBY_REGISTER, WITNESS_REGISTER),
-    PRIMARY_CONNINFO("where it is reached", STANDBY_REGISTER, WITNESS_REGISTER),
-    UPSTREAM("the id of the node that it streams from", STANDBY_FOLLOW, FAILOVER_FOLLOW),
-    UPSTREAM_NAME("its name", STANDBY_FOLLOW, FAILOVER_FOLLOW),
-    UPSTREAM_CONNINFO("where it is reached", STANDBY_FOLLOW, FAILOVER_FOLLOW),
+    LSN("the new primary's WAL position at promotion", STANDBY_PROMOTE),
+    MILLIS("the duration of the promotion in PostgreSQL, in milliseconds", STANDBY_PROMOTE),
+    TAIL_BYTES("bytes of WAL fetched from the old primary before the promotion", STANDBY_PROMOTE),
+    TAIL_FAILED("why the remaining WAL could not be fetched from the old primary", STANDBY_PROMOTE),
+    EXPLANATION("the full explanation as JSON (see docs/monitoring/explaining-decisions.md)", DECISION_EXPLAINED),
+    PRIMARY("the ID of the cluster's primary", STANDBY_REGISTER, WITNESS_REGISTER),
+    PRIMARY_NAME("the name of the primary", STANDBY_REGISTER, WITNESS_REGISTER),
+    PRIMARY_CONNINFO("the connection string of the primary", STANDBY_REGISTER, WITNESS_REGISTER),
+    UPSTREAM("the ID of the upstream node", STANDBY_FOLLOW, FAILOVER_FOLLOW),
+    UPSTREAM_NAME("the name of the upstream node", STANDBY_FOLLOW, FAILOVER_FOLLOW),
+    UPSTREAM_CONNINFO("the connection string of the upstream node", STANDBY_FOLLOW, FAILOVER_FOLLOW),
     STANDBY_NODE(
-            "the standby's id", CHILD_NODE_DISCONNECT, CHILD_NODE_RECONNECT, CHILD_NODE_NEW_CONNECT, INCIDENT_RESOLVED),
-    CLONED("true when it could not be rewound, and was cloned anew", NODE_REJOIN),
-    DIVERGED_TIMELINE("the timeline on which it had more than the primary", NODE_REJOIN),
-    DIVERGED_AT("the LSN from which on it had", NODE_REJOIN),
-    DISCARDED_TO("the LSN up to which it had", NODE_REJOIN),
+            "the ID of the standby", CHILD_NODE_DISCONNECT, CHILD_NODE_RECONNECT, CHILD_NODE_NEW_CONNECT, INCIDENT_RESOLVED),
+    CLONED("true if the node could not be rewound and was cloned again", NODE_REJOIN),
+    DIVERGED_TIMELINE("the timeline on which the node diverged from the primary", NODE_REJOIN),
+    DIVERGED_AT("the LSN at which the node diverged", NODE_REJOIN),
+    DISCARDED_TO("the LSN at which the discarded WAL ends", NODE_REJOIN),
     DISCARDED_BYTES("bytes of WAL that the rewind or clone discarded; absent if unknown", NODE_REJOIN),
-    DISCARDED_TRANSACTIONS("commits among them", NODE_REJOIN),
-    DISCARDED_KEPT_IN("the folder on the node in which that log is kept", NODE_REJOIN),
-    REQUIRED("for how many standbys a commit waits", SYNCHRONOUS_CHANGED, SYNCHRONOUS_DEGRADED),
-    STANDBYS("the names of those that count", SYNCHRONOUS_CHANGED, SYNCHRONOUS_DEGRADED),
-    FENCED("the term that it gave up", NODE_FENCED),
-    HOW("how its server was stopped", NODE_FENCED),
-    BY("who did it", NODE_FENCED, INCIDENT_ACKNOWLEDGED, INCIDENT_RESOLVED),
-    STATE("the server's state", SERVER_DOWN),
-    SLOT("the name of a replication slot that nobody uses", SERVER_DEGRADED, SERVER_RESTORED),
-    BYTES("bytes of log that it holds back", SERVER_DEGRADED),
-    SETTING("the setting's name", SETTING_OVERRULED),
-    ACTION("what was asked for", NODE_SERVICE, ACCESS_GRANTED, ACCESS_DENIED),
-    TOOK_MS("milliseconds that it took", NODE_SERVICE),
-    DRY_RUN("true when nothing is changed", REQUEST_ACCEPTED),
-    SAMPLES("how many samples were deleted", CLUSTER_CLEANUP),
-    KEEP_DAYS("how many days were kept", CLUSTER_CLEANUP),
+    DISCARDED_TRANSACTIONS("the number of committed transactions in the discarded WAL", NODE_REJOIN),
+    DISCARDED_KEPT_IN("the directory on the node that holds a copy of the discarded WAL", NODE_REJOIN),
+    REQUIRED("the number of standbys that must acknowledge a commit", SYNCHRONOUS_CHANGED, SYNCHRONOUS_DEGRADED),
+    STANDBYS("the names of the synchronous standbys", SYNCHRONOUS_CHANGED, SYNCHRONOUS_DEGRADED),
+    FENCED("the term in which the node was fenced", NODE_FENCED),
+    HOW("how PostgreSQL was stopped", NODE_FENCED),
+    BY("the user or component that performed the action", NODE_FENCED, INCIDENT_ACKNOWLEDGED, INCIDENT_RESOLVED),
+    STATE("the state of the PostgreSQL server", SERVER_DOWN),
+    SLOT("the name of the unused replication slot", SERVER_DEGRADED, SERVER_RESTORED),
+    BYTES("bytes of WAL that the slot retains", SERVER_DEGRADED),
+    SETTING("the name of the setting", SETTING_OVERRULED),
+    ACTION("the requested action", NODE_SERVICE, ACCESS_GRANTED, ACCESS_DENIED),
+    TOOK_MS("the duration of the action in milliseconds", NODE_SERVICE),
+    DRY_RUN("true if the request is a dry run", REQUEST_ACCEPTED),
+    SAMPLES("the number of samples deleted", CLUSTER_CLEANUP),
+    KEEP_DAYS("the number of days of samples kept", CLUSTER_CLEANUP),
     TARGET("the receiver, as kind:name", DELIVERY_EXHAUSTED),
-    DELIVERY("the id of the delivery", DELIVERY_EXHAUSTED),
-    EVENT("the id of the event that did not arrive", DELIVERY_EXHAUSTED),
-    EVENT_KIND("its kind", DELIVERY_EXHAUSTED),
-    INCIDENT_WHAT("the kind of the incident", INCIDENT_ACKNOWLEDGED, INCIDENT_RESOLVED),
-    INCIDENT_ABOUT("what in the cluster it is about", INCIDENT_ACKNOWLEDGED, INCIDENT_RESOLVED),
-    FINDING("which of docs/findings.md it is", FINDING_OPENED, FINDING_RESOLVED),
-    FINDING_ID("the same in both events of one finding", FINDING_OPENED, FINDING_RESOLVED),
-    THING("the slot, setting or disk that it is about", FINDING_OPENED, FINDING_RESOLVED),
-    FIGURE("what was measured when it opened", FINDING_OPENED, FINDING_RESOLVED),
-    THRESHOLD("the limit of that", FINDING_OPENED, FINDING_RESOLVED),
-    UNIT("the unit of both", FINDING_OPENED, FINDING_RESOLVED),
-    SECONDS("how long it lasted", FINDING_RESOLVED),
-    PRINCIPAL("who asked", ACCESS_GRANTED, ACCESS_DENIED, CREDENTIALS_REVOKED, KEY_ROTATED),
-    RIGHTS("his roles", ACCESS_GRANTED, ACCESS_DENIED),
-    PROOF("what he logged in with", ACCESS_GRANTED, ACCESS_DENIED),
-    ADDRESS("where the request came from", ACCESS_GRANTED, ACCESS_DENIED),
-    CLIENT("for whom that address says that it asks", ACCESS_GRANTED, ACCESS_DENIED),
-    WHY("why he was refused", ACCESS_DENIED),
-    MORE("how many refusals of that address were not told", ACCESS_DENIED),
-    NODE("the id of the node that wanted to enrol", ACCESS_DENIED),
-    TOPIC("where the records stood", SIGNATURE_REFUSED),
-    COUNT("how many there were", SIGNATURE_REFUSED),
-    DROPPED("false where signatures are only warned of", SIGNATURE_REFUSED),
-    IDENTITY("whose certificates they are", NODE_ENROLLED, CREDENTIALS_REVOKED),
-    HOSTS("the hosts that they name, with commas between them", NODE_ENROLLED),
-    PERSON("whose tokens they are", CREDENTIALS_REVOKED),
-    KEY("which key", KEY_ROTATED),
-    STEP("which step of its rotation", KEY_ROTATED);
+    DELIVERY("the ID of the delivery", DELIVERY_EXHAUSTED),
+    EVENT("the ID of the undelivered event", DELIVERY_EXHAUSTED),
+    EVENT_KIND("the kind of the undelivered event", DELIVERY_EXHAUSTED),
+    INCIDENT_WHAT("the kind of incident", INCIDENT_ACKNOWLEDGED, INCIDENT_RESOLVED),
+    INCIDENT_ABOUT("the node or object that the incident is about", INCIDENT_ACKNOWLEDGED, INCIDENT_RESOLVED),
+    FINDING("the finding code (see docs/reference/findings.md)", FINDING_OPENED, FINDING_RESOLVED),
+    FINDING_ID("an ID shared by the events that open and resolve the finding", FINDING_OPENED, FINDING_RESOLVED),
+    THING("the affected slot, setting or disk", FINDING_OPENED, FINDING_RESOLVED),
+    FIGURE("the measured value when the finding was opened", FINDING_OPENED, FINDING_RESOLVED),
+    THRESHOLD("the threshold for the measured value", FINDING_OPENED, FINDING_RESOLVED),
+    UNIT("the unit of the measured value and the threshold", FINDING_OPENED, FINDING_RESOLVED),
+    SECONDS("how long the finding was open, in seconds", FINDING_RESOLVED),
+    PRINCIPAL("the user or component that made the request", ACCESS_GRANTED, ACCESS_DENIED, CREDENTIALS_REVOKED, KEY_ROTATED),
+    RIGHTS("the roles of the principal", ACCESS_GRANTED, ACCESS_DENIED),
+    PROOF("the authentication method", ACCESS_GRANTED, ACCESS_DENIED),
+    ADDRESS("the source address of the request", ACCESS_GRANTED, ACCESS_DENIED),
+    CLIENT("the original client address, as reported by a proxy", ACCESS_GRANTED, ACCESS_DENIED),
+    WHY("why access was denied", ACCESS_DENIED),
+    MORE("the number of further denials for this address that were not reported individually", ACCESS_DENIED),
+    NODE("the ID of the node that tried to enroll", ACCESS_DENIED),
+    TOPIC("the Kafka topic that contained the records", SIGNATURE_REFUSED),
+    COUNT("the number of records", SIGNATURE_REFUSED),
+    DROPPED("false if the records were accepted because signatures are in warn mode", SIGNATURE_REFUSED),
+    IDENTITY("the identity in the certificates", NODE_ENROLLED, CREDENTIALS_REVOKED),
+    HOSTS("the hosts in the certificate, separated by commas", NODE_ENROLLED),
+    PERSON("the user whose tokens were revoked", CREDENTIALS_REVOKED),
+    KEY("the key that was rotated", KEY_ROTATED),
+    STEP("the rotation step", KEY_ROTATED);
 
     private final String meaning;
 
-    @SuppressWarnings("ImmutableEnumChecker") // made by List.of
+    @SuppressWarnings("ImmutableEnumChecker") // immutable: created by List.of
     private final List<EventKind> kinds;
 
-    /// Without `kinds`: of any.
+    /// An empty `kinds` means that any event can have this key.
     EventFact(String meaning, EventKind... kinds) {
         this.meaning = meaning;
         this.kinds = List.of(kinds);
@@ -139,14 +139,14 @@ public enum EventFact {
 
     private static final class NewPrimary {
 
-        /// The kinds that tell of one, and these.
+        /// Returns the event kinds that announce a new primary, plus `more`.
         static EventKind[] and(EventKind... more) {
             return Stream.concat(Stream.of(PRIMARY_REGISTER, FAILOVER_PROMOTE, STANDBY_SWITCHOVER), Stream.of(more))
                     .toArray(EventKind[]::new);
         }
     }
 
-    /// Its name in `data`.
+    /// Returns the key in `data`.
     public String wireName() {
         return this == KEEP_DAYS ? "keepDays" : name().toLowerCase(Locale.ROOT);
     }
@@ -155,7 +155,7 @@ public enum EventFact {
         return meaning;
     }
 
-    /// Those that an event of this kind may have.
+    /// Returns the keys that an event of this kind can have.
     public static List<EventFact> of(EventKind kind) {
         return Arrays.stream(values())
                 .filter(fact -> fact.kinds.isEmpty() || fact.kinds.contains(kind))

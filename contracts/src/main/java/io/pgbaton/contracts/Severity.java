@@ -1,6 +1,6 @@
 package io.pgbaton.contracts;
 
-/// How much an event matters to a person, from least to most.
+/// The severity of an event, in ascending order.
 public enum Severity {
     INFO,
     NOTICE,

@@ -5,19 +5,21 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/// The topics of the bus and the settings they need. All are keyed by cluster and have the same partition count, so
-/// that one owner sees one cluster whole.
+/// The Kafka topics and their required settings. All topics are keyed by cluster and have the same partition count,
+/// so that one service instance receives all records of a cluster.
 public enum Topic {
     HEARTBEATS("pgbaton.heartbeats", Optional.of(Duration.ofHours(1))),
     EVENTS("pgbaton.events", Optional.of(Duration.ofDays(30))),
     DECISIONS("pgbaton.decisions", Optional.of(Duration.ofDays(14))),
-    /// Compacted: the last view of each cluster, for readers that need no safety.
+    /// A compacted topic with the latest view of each cluster, for consumers that make no safety-critical
+    /// decisions.
     VIEWS("pgbaton.views", Optional.empty()),
     REQUESTS("pgbaton.requests", Optional.of(Duration.ofDays(7))),
     /// Notifications that could not be delivered.
     DEAD_LETTERS("pgbaton.dead-letters", Optional.of(Duration.ofDays(30)));
 
-    /// Fixed for the life of the topics: another count would move clusters between partitions and lose their order.
+    /// The partition count must not change after the topics are created: clusters would move between partitions and
+    /// their records would lose their order.
     public static final int DEFAULT_PARTITIONS = 24;
 
     private final String topicName;
@@ -32,13 +34,13 @@ public enum Topic {
         return topicName;
     }
 
-    /// Kafka's topic settings, by their names in Kafka. `min.insync.replicas` is not included: it depends on the
-    /// replication factor.
+    /// Returns the Kafka topic settings. `min.insync.replicas` is omitted because it depends on the replication
+    /// factor.
     public Map<String, String> settings() {
         Map<String, String> settings = new HashMap<>();
         settings.put("cleanup.policy", retention.isPresent() ? "delete" : "compact");
         retention.ifPresent(kept -> settings.put("retention.ms", Long.toString(kept.toMillis())));
-        // a clock that runs ahead on some host must not get its records refused
+        // the broker must not reject records from a host whose clock is ahead
         settings.put("message.timestamp.type", "LogAppendTime");
         settings.put("unclean.leader.election.enable", "false");
         if (this == DECISIONS) {

@@ -1,8 +1,8 @@
-/// What the parts of pgbaton say to each other: values and nothing else. Every record names its cluster, which is also
-/// its key on the bus.
+/// The messages that pgbaton's components exchange, as immutable values. Every record names its cluster, which is
+/// also its Kafka key.
 ///
-/// `report` has facts said by agents, `decision` what the failover service wants done, `request` what an operator asks
-/// for. What happened, the topics and the reasons, which all of them use, are here.
+/// `report` holds the reports of agents, `decision` the views and commands of the failover service, and `request`
+/// operator requests. This package holds what they share: events, topics and reason codes.
 @NullMarked
 package io.pgbaton.contracts;
 

@@ -12,23 +12,23 @@ import java.util.Arrays;
 import java.util.List;
 import org.bouncycastle.math.ec.rfc8032.Ed25519;
 
-/// Signs with the key of a certificate, and checks by it. Decisions are signed with Ed25519 and read while clients
-/// wait:
-/// where Java's second compiler does not run, as in an agent, Java's own takes a millisecond for each, and Bouncy
-/// Castle's a tenth of that.
+/// Signs with a certificate's key and verifies such signatures.
+///
+/// Ed25519 uses Bouncy Castle because decisions are verified during a failover. Without the C2 compiler, as in the
+/// agent, the JDK takes a millisecond per signature and Bouncy Castle a tenth of that.
 public final class CertificateSignature {
 
     private CertificateSignature() {}
 
-    /// Of all parts of `content`, one after the other.
+    /// Signs the concatenation of `content`.
     public static byte[] of(PrivateKey key, List<byte[]> content) throws GeneralSecurityException {
         if (key instanceof EdECPrivateKey edwards) {
             byte[] seed = edwards.getBytes()
                     .filter(bytes -> bytes.length == Ed25519.SECRET_KEY_SIZE)
-                    .orElseThrow(() -> new InvalidKeyException("it is no Ed25519 key"));
+                    .orElseThrow(() -> new InvalidKeyException("not an Ed25519 key"));
             byte[] whole = joined(content);
             byte[] signature = new byte[Ed25519.SIGNATURE_SIZE];
-            // the public key is derived again: to sign with one that does not belong to it would give the key away
+            // derives the public key again, because signing with a mismatched one would leak the private key
             Ed25519.sign(seed, 0, whole, 0, whole.length, signature, 0);
             return signature;
         }
@@ -40,14 +40,14 @@ public final class CertificateSignature {
         return signing.sign();
     }
 
-    /// Whether `signature` is that of `content` by the owner of `key`.
+    /// Whether `signature` is a valid signature of `content` for `key`.
     public static boolean fits(PublicKey key, List<byte[]> content, byte[] signature) throws GeneralSecurityException {
         if (key instanceof EdECPublicKey edwards
                 && edwards.getParams().getName().equals("Ed25519")) {
             if (signature.length != Ed25519.SIGNATURE_SIZE) {
                 return false;
             }
-            // the key itself stands at the end of its X.509 form (RFC 8410)
+            // the raw key is at the end of the X.509 encoding (RFC 8410)
             byte[] written = key.getEncoded();
             byte[] point = Arrays.copyOfRange(written, written.length - Ed25519.PUBLIC_KEY_SIZE, written.length);
             byte[] whole = joined(content);

@@ -6,16 +6,16 @@ import java.security.cert.X509CRL;
 import java.security.cert.X509Certificate;
 import java.util.List;
 
-/// What a [CredentialsFolder] held when it was read.
+/// A snapshot of a [CredentialsFolder].
 ///
-/// @param tls by which this part speaks to others
-/// @param records by which it signs what it writes to the bus
+/// @param tls the key and certificate for TLS connections
+/// @param records the key and certificate that sign Kafka records
 public record Credentials(
         Identity identity, KeyPairOf tls, KeyPairOf records, TrustedAuthorities trusted, HeartbeatKeys heartbeats) {
 
     private static final byte[] PROBE = {'p', 'g', 'b', 'a', 't', 'o', 'n'};
 
-    /// A certificate, with those between it and an authority, and its key.
+    /// A certificate chain and its private key.
     public record KeyPairOf(List<X509Certificate> chain, PrivateKey key) {
 
         public KeyPairOf {
@@ -26,7 +26,7 @@ public record Credentials(
             return chain.getFirst();
         }
 
-        /// Java's name for how this key signs.
+        /// Returns the JCA name of this key's signature algorithm.
         public String algorithm() {
             return algorithmOf(key.getAlgorithm());
         }
@@ -39,7 +39,7 @@ public record Credentials(
             };
         }
 
-        /// Whether the key is that of the certificate.
+        /// Whether the private key matches the certificate.
         public boolean isPair() {
             try {
                 List<byte[]> probe = List.of(PROBE);
@@ -52,11 +52,11 @@ public record Credentials(
 
         @Override
         public String toString() {
-            return "KeyPairOf[" + certificate().getSubjectX500Principal() + "]";
+            return "CertifiedKey[" + certificate().getSubjectX500Principal() + "]";
         }
     }
 
-    /// Throws a [CredentialsProblem] that names the file.
+    /// Throws a [CredentialsProblem] that names the invalid file.
     public static Credentials read(CredentialsFolder folder) {
         folder.problem().ifPresent(problem -> {
             throw new CredentialsProblem(problem);
@@ -70,7 +70,7 @@ public record Credentials(
                 .orElseThrow(
                         () -> new CredentialsProblem(
                                 folder.certificate()
-                                        + " is no certificate of a pgbaton fleet: `pgbaton security` and `pgbaton node enrol` make them"));
+                                        + " is not a pgbaton certificate: create one with `pgbaton security` or `pgbaton node enrol`"));
         return new Credentials(
                 identity,
                 tls,
@@ -79,7 +79,7 @@ public record Credentials(
                 HeartbeatKeys.read(folder.heartbeatKeys()));
     }
 
-    /// One that cannot be read is as one that is gone ([LiveCredentials]).
+    /// Treats an unreadable list as a missing one ([LiveCredentials]).
     private static List<X509CRL> revocations(CredentialsFolder folder) {
         try {
             return PemFile.revocations(folder.revoked());
@@ -92,10 +92,10 @@ public record Credentials(
         return new Credentials(identity, tls, records, trusted.keeping(before), heartbeats);
     }
 
-    /// Two files are replaced one after the other.
+    /// The two files are replaced one after the other, so they can mismatch briefly.
     private static void requireMatch(KeyPairOf pair, String files) {
         if (!pair.isPair()) {
-            throw new CredentialsProblem(files + " do not belong together");
+            throw new CredentialsProblem(files + " do not match");
         }
     }
 }

@@ -10,16 +10,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// The files by which a part proves who it is, as `pgbaton security` and `pgbaton node enrol` make them. All
-/// are PEM but [#heartbeatKeys]; those with a key are readable for their owner alone.
+/// A component's credential files, as created by `pgbaton security` and `pgbaton node enrol`. All are PEM except
+/// [#heartbeatKeys]. Files that contain a key are readable only by their owner.
 public record CredentialsFolder(Path path) {
 
-    /// The authorities that this fleet trusts: one, or two while they change.
+    /// The trusted CA certificates: normally one, and two during a rotation.
     public Path authorities() {
         return path.resolve("fleet.crt");
     }
 
-    /// The certificate that this part shows to others, with those between it and an authority.
+    /// This component's certificate chain.
     public Path certificate() {
         return path.resolve("tls.crt");
     }
@@ -28,12 +28,12 @@ public record CredentialsFolder(Path path) {
         return path.resolve("tls.key");
     }
 
-    /// Certificates that count no more, signed by an authority; need not be there.
+    /// The certificate revocation lists. This file is optional.
     public Path revoked() {
         return path.resolve("revoked.crl");
     }
 
-    /// Ed25519: what the failover service signs decisions with. Other parts sign with [#key].
+    /// The Ed25519 certificate with which the failover service signs decisions. Other components sign with [#key].
     public Path decisionCertificate() {
         return path.resolve("decision.crt");
     }
@@ -47,14 +47,12 @@ public record CredentialsFolder(Path path) {
         return path.resolve("heartbeat.keys");
     }
 
-    /// Addresses of the failover service that renews these files, with commas between them. Without it nothing
-    /// is renewed.
+    /// The comma-separated URLs of the failover service that renews these files. Without it, nothing is renewed.
     public Path issuer() {
         return path.resolve("issuer");
     }
 
-    /// [#key] and [#certificate] in one file, as Kafka's own programs want them. Only brokers and persons
-    /// have it.
+    /// [#key] and [#certificate] in one file, as Kafka's tools require. Only servers and users have it.
     public Path keyStore() {
         return path.resolve("keystore.pem");
     }
@@ -67,12 +65,12 @@ public record CredentialsFolder(Path path) {
         return new KeyFiles(path, "decision");
     }
 
-    /// Made ahead, so that a decision key can be replaced while the authority is out of reach.
+    /// Created in advance, so that the decision key can be rotated while the CA is offline.
     public KeyFiles nextDecisions() {
         return new KeyFiles(path, "decision-next");
     }
 
-    /// Those that are there: what a renewal replaces.
+    /// Returns the key pairs that exist, which are the ones that a renewal replaces.
     public List<KeyFiles> pairs() {
         return Stream.of(tls(), decisions(), nextDecisions())
                 .filter(pair -> Files.exists(pair.certificate()))
@@ -90,8 +88,8 @@ public record CredentialsFolder(Path path) {
             return folder.resolve(name + ".key");
         }
 
-        /// `key` is PKCS #8 and `certificates` its chain, both PEM. Whatever interrupts it, a start finds the
-        /// old pair or the new one.
+        /// Replaces the pair with a PKCS #8 `key` and its chain `certificates`, both in PEM. After a crash, the
+        /// next start finds either the old pair or the new one.
         public void replace(byte[] key, String certificates) throws IOException {
             KeyFiles staged = staged();
             PrivateFile.write(staged.key(), key);
@@ -103,8 +101,7 @@ public record CredentialsFolder(Path path) {
             return new KeyFiles(folder, name + "-new");
         }
 
-        /// `next` takes the place of this pair, and is gone. A certificate without its key is the sign of one
-        /// that was interrupted, which this ends.
+        /// Moves `next` over this pair. If `next` has a certificate but no key, this completes an interrupted move.
         public void takeOver(KeyFiles next) throws IOException {
             if (Files.exists(next.key())) {
                 move(next.key(), key());
@@ -123,7 +120,7 @@ public record CredentialsFolder(Path path) {
         }
     }
 
-    /// Ends what a program began and did not live to end.
+    /// Completes any replacement that was interrupted by a crash.
     void complete() {
         try {
             for (KeyFiles pair : List.of(tls(), decisions(), nextDecisions())) {
@@ -131,13 +128,13 @@ public record CredentialsFolder(Path path) {
             }
             decisions().complete(nextDecisions());
         } catch (NoSuchFileException _) {
-            // another program that starts has done it
+            // another process completed it concurrently
         } catch (IOException e) {
-            throw new CredentialsProblem(path + " was left half renewed, and this user cannot mend it: " + e);
+            throw new CredentialsProblem("failed to complete an interrupted renewal in " + path + "; check that this user can write to it: " + e);
         }
     }
 
-    /// Writes [#keyStore] anew where there is one.
+    /// Rewrites [#keyStore] if it exists.
     public void writeKeyStore() throws IOException {
         if (Files.exists(keyStore())) {
             String both = Files.readString(key()) + Files.readString(certificate());
@@ -145,7 +142,7 @@ public record CredentialsFolder(Path path) {
         }
     }
 
-    /// What signs records: the decision key where there is one.
+    /// Returns the certificate that signs records: that of the decision key, if there is one.
     Path recordCertificate() {
         return Files.exists(decisionCertificate()) ? decisionCertificate() : certificate();
     }
@@ -154,12 +151,12 @@ public record CredentialsFolder(Path path) {
         return Files.exists(decisionCertificate()) ? decisionKey() : key();
     }
 
-    /// Why it is of no use: a file is missing, or others can read a key. Empty when all is well.
+    /// Returns an error message if a file is missing or a key is readable by other users.
     public Optional<String> problem() {
         for (Path needed : new Path[] {authorities(), certificate(), key()}) {
             if (!Files.isReadable(needed)) {
-                return Optional.of(needed + (Files.exists(needed) ? " cannot be read by this user" : " is missing")
-                        + ": `pgbaton node enrol` makes a node's files, `pgbaton security init` those of the services");
+                return Optional.of(needed + (Files.exists(needed) ? " is not readable by this user" : " is missing")
+                        + ": run `pgbaton node enrol` to create a node's credentials, or `pgbaton security init` for the services");
             }
         }
         return PrivateFile.problem(key())

@@ -1,6 +1,6 @@
 package io.pgbaton.credentials;
 
-/// One line on what is wrong with a folder of certificates and keys, and what to do. It shows no key.
+/// An error in certificate or key files. The message is one line, suggests a fix and never contains a key.
 public final class CredentialsProblem extends RuntimeException {
 
     private static final long serialVersionUID = 1;

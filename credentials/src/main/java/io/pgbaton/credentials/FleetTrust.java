@@ -13,10 +13,10 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
-/// Java's own check against the fleet's authorities as they are now, and against their lists of revoked certificates.
-/// Java knows no mercy with the calendar, and a lease must not end with it: so a certificate that nobody renewed counts
-/// on for a while, and one from the future, which a host sees whose clock is wrong, counts too. Who logs in as a person
-/// is looked at again.
+/// A trust manager that checks peers against the fleet's current CA certificates and revocation lists.
+///
+/// A lease must not be lost because of a date. An expired certificate is therefore accepted for a grace period, and
+/// so is one that is not yet valid by this host's clock. User certificates are checked again, strictly, at login.
 final class FleetTrust extends X509ExtendedTrustManager {
 
     private static final long QUIET_NANOS = Duration.ofHours(1).toNanos();
@@ -28,7 +28,7 @@ final class FleetTrust extends X509ExtendedTrustManager {
 
     private record Trust(TrustedAuthorities authorities, X509ExtendedTrustManager check) {}
 
-    /// `warnings` gets a line about a certificate that is out of its time, once an hour.
+    /// `warnings` receives at most one message per hour about an expired or not yet valid certificate.
     FleetTrust(Consumer<String> warnings) {
         this.warnings = warnings;
     }
@@ -38,10 +38,10 @@ final class FleetTrust extends X509ExtendedTrustManager {
     }
 
     private Trust now() {
-        return Objects.requireNonNull(trust, "no authorities were read");
+        return Objects.requireNonNull(trust, "CA certificates have not been loaded");
     }
 
-    /// One of Java's checks, which differ in what they know of the connection.
+    /// One of the trust manager's overloaded check methods.
     private interface Check {
         void by(X509ExtendedTrustManager java) throws CertificateException;
     }
@@ -62,13 +62,13 @@ final class FleetTrust extends X509ExtendedTrustManager {
         Instant end = shown.getNotAfter().toInstant();
         String whose = shown.getSubjectX500Principal().getName();
         if (now.isBefore(start)) {
-            warn("this host's clock says " + now + ", and the certificate of " + whose + " is from " + start
-                    + ": set the clock right");
+            warn("This host's time is " + now + ", but the certificate of " + whose + " is not valid before " + start
+                    + ". Synchronize the clocks.");
             return trust.authorities().trustManager(Optional.of(start));
         }
         if (now.isAfter(end) && now.isBefore(end.plus(TrustedAuthorities.OUTLIVED))) {
-            warn("the certificate of " + whose + " ended at " + end + ", and counts until "
-                    + end.plus(TrustedAuthorities.OUTLIVED) + ": `pgbaton security status` says what to renew");
+            warn("The certificate of " + whose + " expired at " + end + " and is accepted only until "
+                    + end.plus(TrustedAuthorities.OUTLIVED) + ". Run `pgbaton security status` to see which certificates need renewal.");
             return trust.authorities().trustManager(Optional.of(end));
         }
         return trust.check();

@@ -20,15 +20,15 @@ import java.util.stream.Stream;
 import javax.crypto.KDF;
 import javax.crypto.spec.HKDFParameterSpec;
 
-/// What heartbeats are signed with: they are too many for certificates. There is a key for each reader of heartbeats,
-/// so that the monitor can tell genuine ones and make none that the failover service believes. In a service's folder
-/// it is the key from which those of all nodes follow; in a node's folder stand its own two.
+/// The HMAC keys that sign heartbeats, which are too frequent for public-key signatures. Each consumer has a
+/// separate key, so that the monitor can verify heartbeats but cannot forge them for the failover service. A
+/// service has the master key from which all node keys are derived; a node has its own two keys.
 ///
-/// The file has a line for each, `failover 3f2a…`, in hexadecimal. A second line with the same word counts too, while
-/// keys are replaced; the first one signs.
+/// The file has one line per key, such as `failover 3f2a…`, in hexadecimal. During a rotation a consumer has two
+/// lines: both keys are accepted, and the first one signs.
 ///
-/// @param certificate the serial number, in hexadecimal, of the node's certificate that they were made with:
-///     when that is revoked, they count no more. Empty in a service's folder
+/// @param certificate the hexadecimal serial number of the node certificate that the keys are bound to. Revoking it
+///   revokes the keys. Empty for a service
 public record HeartbeatKeys(Map<Reader, List<byte[]>> keys, String certificate) {
 
     public static final HeartbeatKeys NONE = new HeartbeatKeys(Map.of());
@@ -46,7 +46,7 @@ public record HeartbeatKeys(Map<Reader, List<byte[]>> keys, String certificate) 
             this.place = place;
         }
 
-        /// Which of a heartbeat's hashes is for this reader.
+        /// Returns the index of this consumer's HMAC in a heartbeat signature.
         public int place() {
             return place;
         }
@@ -60,7 +60,7 @@ public record HeartbeatKeys(Map<Reader, List<byte[]>> keys, String certificate) 
         this(keys, "");
     }
 
-    /// New ones for a fleet.
+    /// Generates new master keys.
     public static HeartbeatKeys create() {
         Map<Reader, List<byte[]>> made = new EnumMap<>(Reader.class);
         SecureRandom random = new SecureRandom();
@@ -72,7 +72,7 @@ public record HeartbeatKeys(Map<Reader, List<byte[]>> keys, String certificate) 
         return new HeartbeatKeys(made);
     }
 
-    /// These sign, and those of `others` count, too.
+    /// Returns a set in which these keys sign and the keys of `others` are also accepted.
     public HeartbeatKeys before(HeartbeatKeys others) {
         Map<Reader, List<byte[]>> both = new EnumMap<>(Reader.class);
         for (Reader reader : Reader.values()) {
@@ -94,14 +94,14 @@ public record HeartbeatKeys(Map<Reader, List<byte[]>> keys, String certificate) 
         return new HeartbeatKeys(left);
     }
 
-    /// Only those that sign.
+    /// Returns only the signing keys.
     public HeartbeatKeys first() {
         Map<Reader, List<byte[]>> signing = new EnumMap<>(Reader.class);
         keys.forEach((reader, all) -> signing.put(reader, all.subList(0, Math.min(1, all.size()))));
         return new HeartbeatKeys(signing);
     }
 
-    /// Whether a replacement is under way.
+    /// Whether a rotation is in progress.
     public boolean areSeveral() {
         return keys.values().stream().anyMatch(all -> all.size() > 1);
     }
@@ -110,7 +110,7 @@ public record HeartbeatKeys(Map<Reader, List<byte[]>> keys, String certificate) 
         return keys.getOrDefault(reader, List.of());
     }
 
-    /// [#NONE] when there is no such file.
+    /// Returns [#NONE] if the file does not exist.
     public static HeartbeatKeys read(Path file) {
         if (!Files.exists(file)) {
             return NONE;
@@ -129,7 +129,7 @@ public record HeartbeatKeys(Map<Reader, List<byte[]>> keys, String certificate) 
             }
         } catch (IOException | IllegalArgumentException | ArrayIndexOutOfBoundsException e) {
             throw new CredentialsProblem(
-                    file + " cannot be read: lines such as \"failover\" and 64 hexadecimal digits are expected");
+                    "failed to read " + file + ": each line must be a name such as \"failover\" and 64 hexadecimal digits");
         }
         return new HeartbeatKeys(keys, certificate);
     }
@@ -149,7 +149,7 @@ public record HeartbeatKeys(Map<Reader, List<byte[]>> keys, String certificate) 
         return text.toString();
     }
 
-    /// Those of one node, made from the services'; `certificate` as in [#certificate].
+    /// Derives a node's keys from these master keys. See [#certificate] for `certificate`.
     public HeartbeatKeys ofNode(ClusterId cluster, NodeId node, String certificate) {
         Map<Reader, List<byte[]>> own = new EnumMap<>(Reader.class);
         byte[] whose =
@@ -165,7 +165,7 @@ public record HeartbeatKeys(Map<Reader, List<byte[]>> keys, String certificate) 
             return KDF.getInstance("HKDF-SHA256")
                     .deriveData(HKDFParameterSpec.ofExtract().addIKM(key).thenExpand(whose, BYTES));
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("HKDF is part of Java 25", e);
+            throw new IllegalStateException("HKDF is not available in this JVM", e);
         }
     }
 

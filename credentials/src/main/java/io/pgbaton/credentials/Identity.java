@@ -11,19 +11,19 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/// For whom a certificate speaks, as its subject alternative name says: `pgbaton://prod/node/orders/1`. `fleet` is the
-/// name that `pgbaton security init` was given.
+/// The owner of a certificate, from its subject alternative name, such as `pgbaton://prod/node/orders/1`. `fleet`
+/// is the name that was passed to `pgbaton security init`.
 public sealed interface Identity {
 
     String fleet();
 
-    /// The address in the certificate.
+    /// Returns the URI in the certificate.
     String uri();
 
-    /// The certificate's common name, by which Kafka and PostgreSQL know who logs in.
+    /// Returns the certificate's common name, by which Kafka and PostgreSQL identify the client.
     String commonName();
 
-    /// An agent, and the server beside it.
+    /// An agent and its PostgreSQL server.
     record Node(String fleet, ClusterId cluster, NodeId node) implements Identity {
         @Override
         public String uri() {
@@ -36,7 +36,7 @@ public sealed interface Identity {
         }
     }
 
-    /// One instance of a service; `name` tells it from the others.
+    /// A service instance. `name` distinguishes it from other instances.
     record Service(String fleet, Kind kind, String name) implements Identity {
         public Service {
             requireName(name);
@@ -53,8 +53,8 @@ public sealed interface Identity {
         }
     }
 
-    /// A Kafka broker or the server of the history: known to clients, and heard by nobody. Kafka's brokers, whose
-    /// names begin with `kafka`, are `server.…` to one another, and may do everything there; no other server may.
+    /// A Kafka broker or the history database. A server may not sign records. Only brokers, whose names start with
+    /// `kafka`, get a common name starting with `server.`, which makes them Kafka superusers.
     record Server(String fleet, String name) implements Identity {
         public Server {
             requireName(name);
@@ -71,7 +71,7 @@ public sealed interface Identity {
         }
     }
 
-    /// Somebody who may do on `clusters` what `role` may, both as in [io.pgbaton.credentials.access.Grant].
+    /// A user with `role` on `clusters`, as defined by [io.pgbaton.credentials.access.Grant].
     record Person(String fleet, String name, String role, String clusters) implements Identity {
         public Person {
             requireName(name);
@@ -88,7 +88,7 @@ public sealed interface Identity {
         }
     }
 
-    /// The services that have an identity of their own.
+    /// The kinds of service.
     enum Kind {
         FAILOVER,
         MONITOR,
@@ -99,13 +99,13 @@ public sealed interface Identity {
         }
     }
 
-    /// What a name in an identity may consist of: it goes into addresses, certificates and names of files.
+    /// The valid names. A name is used in URIs, certificates and file names.
     Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._@-]{0,99}");
 
     private static void requireName(String name) {
         if (!NAME.matcher(name).matches()) {
             throw new IllegalArgumentException(
-                    "\"" + name + "\" is no name here: 1 to 100 of A-Z, a-z, 0-9, ., _, @ and -, beginning with a"
+                    "invalid name \"" + name + "\": use 1 to 100 characters from A-Z, a-z, 0-9, ., _, @ and -, starting with a"
                             + " letter or digit");
         }
     }
@@ -114,7 +114,7 @@ public sealed interface Identity {
         return "pgbaton://" + String.join("/", parts);
     }
 
-    /// Empty for an address that is none of ours.
+    /// Returns empty if the URI is not a valid pgbaton identity.
     static Optional<Identity> parse(String uri) {
         if (!uri.startsWith("pgbaton://")) {
             return Optional.empty();
@@ -141,7 +141,7 @@ public sealed interface Identity {
         };
     }
 
-    /// The one identity of a certificate; empty for one that is not of a fleet, or names several.
+    /// Returns a certificate's identity, or empty if it has none or more than one.
     static Optional<Identity> of(X509Certificate certificate) {
         try {
             Collection<List<?>> names =

@@ -15,9 +15,9 @@ import javax.net.ssl.X509ExtendedTrustManager;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The credentials of this part as its folder has them now. A certificate that was renewed, an authority that was
-/// added and a list of revoked ones count for the next connection and the next record, and nothing is started
-/// again. What cannot be read is said once, and what was read before goes on to count.
+/// A component's credentials, reloaded when their files change. A renewed certificate, a new CA or a new revocation
+/// list applies to the next connection and the next record, without a restart. If a reload fails, the error is
+/// logged once and the previous credentials stay in use.
 public final class LiveCredentials {
 
     private static final Logger LOG = LoggerFactory.getLogger(LiveCredentials.class);
@@ -31,7 +31,7 @@ public final class LiveCredentials {
     private String seen;
     private volatile long looked = System.nanoTime();
 
-    /// Throws a [CredentialsProblem] when the folder is of no use from the start.
+    /// Throws a [CredentialsProblem] if the initial load fails.
     public LiveCredentials(CredentialsFolder folder) {
         this.folder = folder;
         folder.complete();
@@ -44,7 +44,7 @@ public final class LiveCredentials {
             context = SSLContext.getInstance("TLS");
             context.init(new KeyManager[] {keys}, new TrustManager[] {trust}, null);
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("TLS is part of every Java", e);
+            throw new IllegalStateException("TLS is not available in this JVM", e);
         }
     }
 
@@ -52,7 +52,7 @@ public final class LiveCredentials {
         return folder;
     }
 
-    /// Looks for changes at most once a second.
+    /// Returns the current credentials. Checks the files for changes at most once a second.
     public Credentials current() {
         if (System.nanoTime() - looked >= LOOK_EVERY_NANOS) {
             look();
@@ -60,7 +60,7 @@ public final class LiveCredentials {
         return current;
     }
 
-    /// For clients and servers, for as long as the program runs.
+    /// Returns a context for clients and servers that stays valid across reloads.
     public SSLContext context() {
         current();
         return context;
@@ -88,23 +88,23 @@ public final class LiveCredentials {
             trust.use(next.trusted());
             current = next;
             warnOfLists(read);
-            LOG.info("the credentials in {} were renewed", folder.path());
+            LOG.info("Reloaded the credentials in {}", folder.path());
         } catch (CredentialsProblem e) {
-            LOG.warn("the credentials changed, and those from before go on to count: {}", e.getMessage());
+            LOG.warn("Failed to load the new credentials from {}; still using the previous ones: {}", folder.path(), e.getMessage());
         }
     }
 
-    /// Nothing stops for it: a part that did not start would leave its primary without a lease.
+    /// Only warns, because a component that refused to start could leave a primary without a lease.
     private void warnOfLists(Credentials read) {
         if (!read.trusted().haveLists()) {
             LOG.warn(
-                    "{} is gone, or cannot be read: what was revoked is not known after a restart. The failover service"
-                            + " tells it anew within minutes; else copy the file from another part",
+                    "Cannot read the revocation list {}. After a restart, revoked certificates would be accepted. The failover service"
+                            + " normally restores the file within minutes; if not, copy it from another component.",
                     folder.revoked());
         }
     }
 
-    /// Differs after each change of a file.
+    /// Returns a string that changes whenever a file changes.
     private String state() {
         TreeMap<String, String> files = new TreeMap<>();
         try (DirectoryStream<Path> entries = Files.newDirectoryStream(folder.path())) {
@@ -115,7 +115,7 @@ public final class LiveCredentials {
                         attributes.lastModifiedTime() + " " + attributes.size() + " " + attributes.fileKey());
             }
         } catch (IOException e) {
-            return "away";
+            return "unreadable";
         }
         return files.toString();
     }

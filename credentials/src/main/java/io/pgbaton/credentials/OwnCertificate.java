@@ -12,8 +12,8 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedKeyManager;
 import org.jspecify.annotations.Nullable;
 
-/// Shows the newest certificate. TLS asks for its name first, and by that name for the certificate and for the key: so
-/// a handshake that a renewal falls into still gets two that belong together.
+/// A key manager that presents the newest certificate. Each certificate gets a new alias, and TLS looks up both the
+/// chain and the key by alias, so a renewal during a handshake cannot produce a mismatched pair.
 final class OwnCertificate extends X509ExtendedKeyManager {
 
     private static final int KEPT = 2;

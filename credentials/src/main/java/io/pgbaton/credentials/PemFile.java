@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Certificates and keys as OpenSSL writes them (RFC 7468). What cannot be read is a [CredentialsProblem].
+/// Reads and writes certificates and keys in PEM format (RFC 7468). Read errors are thrown as [CredentialsProblem].
 public final class PemFile {
 
     private static final Pattern KEY =
@@ -37,15 +37,15 @@ public final class PemFile {
                             .map(certificate -> (X509Certificate) certificate)
                             .toList();
             if (all.isEmpty()) {
-                throw new CredentialsProblem(file + " has no certificate");
+                throw new CredentialsProblem(file + " contains no certificate");
             }
             return all;
         } catch (IOException | CertificateException e) {
-            throw new CredentialsProblem(file + " cannot be read as certificates: " + e.getMessage());
+            throw new CredentialsProblem("failed to read certificates from " + file + ": " + e.getMessage());
         }
     }
 
-    /// Empty when there is no such file.
+    /// Returns an empty list if the file does not exist.
     public static List<X509CRL> revocations(Path file) {
         if (!Files.exists(file)) {
             return List.of();
@@ -55,11 +55,11 @@ public final class PemFile {
                     .map(list -> (X509CRL) list)
                     .toList();
         } catch (IOException | CRLException | CertificateException e) {
-            throw new CredentialsProblem(file + " cannot be read as a list of revoked certificates: " + e.getMessage());
+            throw new CredentialsProblem("failed to read the revocation list " + file + ": " + e.getMessage());
         }
     }
 
-    /// PKCS #8 without a password.
+    /// Reads an unencrypted PKCS #8 key.
     public static PrivateKey key(Path file) {
         try {
             Matcher found = KEY.matcher(Files.readString(file, StandardCharsets.US_ASCII));
@@ -70,18 +70,18 @@ public final class PemFile {
                     try {
                         return KeyFactory.getInstance(kind).generatePrivate(spec);
                     } catch (GeneralSecurityException e) {
-                        // of another kind
+                        // try the next algorithm
                     }
                 }
             }
         } catch (IOException | IllegalArgumentException e) {
-            // told below, without what stands in it
+            // reported below without the cause, which could quote the key
         }
         throw new CredentialsProblem(
-                file + " has no key that can be read: \"BEGIN PRIVATE KEY\" (PKCS #8, no password) is expected");
+                "failed to read a private key from " + file + ": expected \"BEGIN PRIVATE KEY\" (unencrypted PKCS #8)");
     }
 
-    /// Replaces `file` as a whole. Everybody may read it: it has no key.
+    /// Atomically replaces `file` and makes it world-readable. The text must not contain a key.
     public static void write(Path file, String text) throws IOException {
         PrivateFile.replace(
                 file, text.getBytes(StandardCharsets.US_ASCII), PosixFilePermissions.fromString("rw-r--r--"));
@@ -91,7 +91,7 @@ public final class PemFile {
         try {
             return written("CERTIFICATE", certificate.getEncoded());
         } catch (CertificateException e) {
-            throw new IllegalStateException("a certificate that was read can be written", e);
+            throw new IllegalStateException("Failed to encode a parsed certificate", e);
         }
     }
 

@@ -18,35 +18,36 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
-/// A file that its owner alone may read, from before its first byte.
+/// Writes files that are readable only by their owner from the moment they are created.
 public final class PrivateFile {
 
     private static final Set<PosixFilePermission> OWNERS = PosixFilePermissions.fromString("rw-------");
     private static final Set<PosixFilePermission> OTHERS = PosixFilePermissions.fromString("---rwxrwx");
-    /// Root's file that the service's group reads, as installed ones are.
+    /// The mode of installed files, which root owns and the service's group reads.
     private static final Set<PosixFilePermission> GROUP_READS = PosixFilePermissions.fromString("rw-r-----");
 
     private PrivateFile() {}
 
-    /// Replaces `file` as a whole: a reader sees the old one or the new one, also after a power failure.
+    /// Atomically replaces `file`. A reader sees either the old or the new content, even after a power failure.
     public static void write(Path file, byte[] content) throws IOException {
         replace(file, content, OWNERS);
     }
 
-    /// Adds to a file, or begins it.
+    /// Appends to a file, creating it if necessary.
     public static void append(Path file, String text) throws IOException {
         if (!Files.exists(file)) {
             try {
                 Files.createFile(file, PosixFilePermissions.asFileAttribute(OWNERS));
                 giveToOwnerOf(folderOf(file), file);
             } catch (FileAlreadyExistsException _) {
-                // somebody else began it
+                // another process created it concurrently
             }
         }
         Files.writeString(file, text, StandardOpenOption.APPEND, LinkOption.NOFOLLOW_LINKS);
     }
 
-    /// Adds whole lines. What was cut off there when a disk was full stays a line of its own, and spoils none of these.
+    /// Appends whole lines. A partial line left by a full disk is terminated first, so that it does not corrupt
+    /// them.
     public static void appendLines(Path file, String lines) throws IOException {
         append(file, isCutOff(file) ? "\n" + lines : lines);
     }
@@ -65,7 +66,7 @@ public final class PrivateFile {
         Path next = Files.createTempFile(
                 folder, "." + file.getFileName(), ".new", PosixFilePermissions.asFileAttribute(OWNERS));
         try {
-            // whose folder it is may put something else there meanwhile: root follows no links
+            // the directory's owner could swap in a symbolic link, which root must not follow
             try (FileChannel out = FileChannel.open(next, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS)) {
                 ByteBuffer left = ByteBuffer.wrap(content);
                 while (left.hasRemaining()) {
@@ -81,8 +82,8 @@ public final class PrivateFile {
         }
     }
 
-    /// For the lock of who changes what stands beside it. Root makes it for the user whose folder it is, and follows no
-    /// link that he left there.
+    /// Opens a lock file without following symbolic links. If root creates it, it is assigned to the directory's
+    /// owner.
     public static FileChannel openLock(Path lock) throws IOException {
         FileChannel file =
                 FileChannel.open(lock, StandardOpenOption.CREATE, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS);
@@ -90,7 +91,7 @@ public final class PrivateFile {
         return file;
     }
 
-    /// A folder that its owner alone may enter: where there is none yet, the owner of the one above it.
+    /// Creates a directory with mode 0700 if it does not exist. If root creates it, it gets the parent's owner.
     public static void createFolder(Path folder) throws IOException {
         if (!Files.isDirectory(folder)) {
             Path above = folderOf(folder);
@@ -102,10 +103,11 @@ public final class PrivateFile {
     }
 
     private static Path folderOf(Path file) {
-        return Objects.requireNonNull(file.toAbsolutePath().getParent(), "a file stands in a folder");
+        return Objects.requireNonNull(file.toAbsolutePath().getParent(), "the file has no parent directory");
     }
 
-    /// Root makes the files of a program that runs as somebody else, and has to be able to read them.
+    /// Gives a root-owned `target` the owner of `reference`, so that a service can read files that root created for
+    /// it.
     public static void giveToOwnerOf(Path model, Path made) throws IOException {
         PosixFileAttributes owners = Files.readAttributes(model, PosixFileAttributes.class);
         PosixFileAttributeView view = view(made);
@@ -118,10 +120,11 @@ public final class PrivateFile {
     private static PosixFileAttributeView view(Path file) {
         return Objects.requireNonNull(
                 Files.getFileAttributeView(file, PosixFileAttributeView.class, LinkOption.NOFOLLOW_LINKS),
-                "the parts run on Linux");
+                "a POSIX file system is required");
     }
 
-    /// What to do when others than its owner, or a group to which root gave it, may read it.
+    /// Returns an error message if other users can access the file. Group read access to a root-owned file is
+    /// allowed.
     public static Optional<String> problem(Path file) {
         try {
             if (!Files.exists(file)) {
@@ -131,9 +134,9 @@ public final class PrivateFile {
             boolean roots = Files.getOwner(file).getName().equals("root") && GROUP_READS.containsAll(open);
             return roots || open.stream().noneMatch(OTHERS::contains)
                     ? Optional.empty()
-                    : Optional.of(file + " holds a key, and others can read it: chmod 0600 " + file);
+                    : Optional.of(file + " contains a key but is accessible to other users: run chmod 0600 " + file);
         } catch (IOException e) {
-            return Optional.of(file + " cannot be looked at: " + e.getMessage());
+            return Optional.of("failed to check the permissions of " + file + ": " + e.getMessage());
         }
     }
 }

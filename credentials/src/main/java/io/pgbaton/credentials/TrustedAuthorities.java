@@ -20,14 +20,15 @@ import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
 import javax.security.auth.x500.X500Principal;
 
-/// Whose certificates count: those that one of `authorities` issued itself and did not revoke.
+/// The trusted CAs and their revocation lists. A certificate is valid if one of the CAs issued it directly and it
+/// is not revoked.
 public record TrustedAuthorities(List<X509Certificate> authorities, List<X509CRL> revocations) {
 
-    /// For how long a part is still heard by the others when nobody renewed its certificate: the day it ends must take
-    /// no primary down, and cost no cluster its failover.
+    /// How long components accept each other's expired certificates. An expiry must neither stop a primary nor
+    /// prevent a failover.
     public static final Duration OUTLIVED = Duration.ofDays(14);
 
-    /// Clocks of hosts need not agree.
+    /// The tolerance for certificates that are not yet valid by this host's clock.
     private static final Duration APART = Duration.ofDays(1);
 
     public TrustedAuthorities {
@@ -38,11 +39,10 @@ public record TrustedAuthorities(List<X509Certificate> authorities, List<X509CRL
                 .toList();
     }
 
-    /// Why `certificate` counts for nothing; empty when it does. What it signed is believed for `grace` after
-    /// its end, since records outlive it.
+    /// Returns why `certificate` is invalid, or empty if it is valid. It is accepted for `grace` after it expires.
     public Optional<String> problem(X509Certificate certificate, Instant now, Duration grace) {
         if (!haveIssued(certificate)) {
-            return Optional.of("it comes from no authority of this fleet");
+            return Optional.of("it was not issued by this fleet's CA");
         }
         if (isRevoked(certificate)) {
             return Optional.of("it is revoked");
@@ -50,7 +50,7 @@ public record TrustedAuthorities(List<X509Certificate> authorities, List<X509CRL
         Instant end = certificate.getNotAfter().toInstant();
         return now.isAfter(end.plus(grace))
                         || now.plus(APART).isBefore(certificate.getNotBefore().toInstant())
-                ? Optional.of("it is valid from " + certificate.getNotBefore().toInstant() + " to " + end)
+                ? Optional.of("it is valid only from " + certificate.getNotBefore().toInstant() + " to " + end)
                 : Optional.empty();
     }
 
@@ -58,8 +58,8 @@ public record TrustedAuthorities(List<X509Certificate> authorities, List<X509CRL
         return authorities.stream().anyMatch(authority -> isIssuedBy(certificate, authority));
     }
 
-    /// Since when the certificate with this serial number counts no more; empty for one that was never revoked.
-    /// What it signed before stays signed.
+    /// Returns when the certificate with this serial number was revoked, if it was. Earlier signatures remain
+    /// valid.
     public Optional<Instant> revokedSince(BigInteger serial) {
         return revocations.stream()
                 .map(list -> list.getRevokedCertificate(serial))
@@ -68,12 +68,12 @@ public record TrustedAuthorities(List<X509Certificate> authorities, List<X509CRL
                 .findFirst();
     }
 
-    /// By whichever list: an authority whose key was lost adds nothing to its own any more.
+    /// Checks all lists, because a CA whose key is lost cannot update its own.
     public boolean isRevoked(X509Certificate certificate) {
         return revokedSince(certificate.getSerialNumber()).isPresent();
     }
 
-    /// Whether there is a list of each authority, be it one without entries.
+    /// Whether every CA has a revocation list, even an empty one.
     public boolean haveLists() {
         return authorities.stream().allMatch(authority -> haveListOf(authority.getSubjectX500Principal()));
     }
@@ -83,7 +83,7 @@ public record TrustedAuthorities(List<X509Certificate> authorities, List<X509CRL
                 .anyMatch(list -> list.getIssuerX500Principal().equals(issuer));
     }
 
-    /// With the lists of `before` where these have none: what was revoked stays so when a file is lost.
+    /// Fills in missing lists from `previous`, so that losing a file does not undo revocations.
     TrustedAuthorities keeping(TrustedAuthorities before) {
         return new TrustedAuthorities(
                 authorities,
@@ -117,19 +117,19 @@ public record TrustedAuthorities(List<X509Certificate> authorities, List<X509CRL
         }
     }
 
-    /// For TLS of a program that runs for a moment, without [LiveCredentials]: also what is revoked is refused.
+    /// Returns a trust manager that also checks revocation, for short-lived processes without [LiveCredentials].
     public X509ExtendedTrustManager forTls() {
         FleetTrust manager = new FleetTrust(_ -> {});
         manager.use(this);
         return manager;
     }
 
-    /// Java's own check of a chain and of the host's name, for these authorities.
+    /// Returns the JDK's trust manager for these CAs, which checks the chain and the host name.
     public X509ExtendedTrustManager trustManager() {
         return trustManager(Optional.empty());
     }
 
-    /// The same, as it would have been `at` another time.
+    /// Returns a trust manager that validates certificates as of the time `at`.
     X509ExtendedTrustManager trustManager(Optional<Instant> at) {
         try {
             KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
@@ -140,7 +140,7 @@ public record TrustedAuthorities(List<X509Certificate> authorities, List<X509CRL
             TrustManagerFactory factory = TrustManagerFactory.getInstance("PKIX");
             if (at.isPresent()) {
                 PKIXBuilderParameters then = new PKIXBuilderParameters(store, new X509CertSelector());
-                then.setRevocationEnabled(false); // as Java does without: the lists are looked at beside it
+                then.setRevocationEnabled(false); // the JDK's default; revocation is checked separately
                 then.setDate(Date.from(at.get()));
                 factory.init(new CertPathTrustManagerParameters(then));
             } else {
@@ -151,9 +151,9 @@ public record TrustedAuthorities(List<X509Certificate> authorities, List<X509CRL
                     return extended;
                 }
             }
-            throw new IllegalStateException("this Java checks no certificates");
+            throw new IllegalStateException("This JVM has no X.509 trust manager");
         } catch (GeneralSecurityException | java.io.IOException e) {
-            throw new CredentialsProblem("the authorities of this fleet cannot be used: " + e.getMessage());
+            throw new CredentialsProblem("failed to load the fleet's CA certificates: " + e.getMessage());
         }
     }
 }

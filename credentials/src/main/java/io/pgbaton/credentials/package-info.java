@@ -1,4 +1,4 @@
-/// Who a part of the fleet is, and whom it trusts: its folder of certificates and keys, read anew when they change.
+/// A component's identity, trust and access rights, and its directory of certificates and keys, reloaded on change.
 @NullMarked
 package io.pgbaton.credentials;
 

@@ -4,36 +4,36 @@ import io.pgbaton.credentials.renewal.CertificateHosts;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Where Kafka is, and what it asks of a client.
+/// The address and security settings of the Kafka cluster.
 ///
-/// @param bootstrapServers `host:port[,host:port]`, an IPv6 address in brackets
-/// @param records how records are signed; empty: they are not, and all that is read counts
+/// @param bootstrapServers `host:port[,host:port]`, with IPv6 addresses in brackets
+/// @param records how records are signed and verified; if empty, records are unsigned and all are accepted
 public record BusAddress(String bootstrapServers, BusSecurity security, Optional<SignedRecords> records) {
 
     public BusAddress(String bootstrapServers, BusSecurity security) {
         this(bootstrapServers, security, Optional.empty());
     }
 
-    /// Without login and without TLS.
+    /// Returns a connection without authentication or TLS.
     public static BusAddress plain(String bootstrapServers) {
         return new BusAddress(bootstrapServers, BusSecurity.NONE);
     }
 
-    /// Whether no other host can hear or answer what is said.
+    /// Whether all bootstrap servers are on loopback addresses.
     public boolean isLoopback() {
         return Stream.of(bootstrapServers.split(",", -1))
                 .map(place -> place.strip().replaceFirst(":\\d+$", ""))
                 .allMatch(CertificateHosts::isLoopback);
     }
 
-    /// What is unsafe about the way to Kafka, in one line with what to do; `prefix` stands before Kafka's names in the
-    /// file that is read.
+    /// Returns a one-line warning if the connection is insecure. `prefix` precedes Kafka's setting names in the
+    /// configuration file.
     public Optional<String> warning(String prefix) {
         return isLoopback() || security.isEncrypted()
                 ? Optional.empty()
                 : Optional.of(
-                        "Kafka at " + bootstrapServers + " is reached in plain text: whoever is on that network can"
-                                + " read and forge what decides about every server; set " + prefix
-                                + "security.protocol (docs/kafka.md)");
+                        "The connection to Kafka at " + bootstrapServers + " is not encrypted. Anyone on the network can"
+                                + " read and forge failover decisions. Set " + prefix
+                                + "security.protocol (see docs/installation/kafka.md).");
     }
 }

@@ -5,7 +5,7 @@ import java.util.Optional;
 import javax.net.ssl.SSLException;
 import org.apache.kafka.common.errors.SaslAuthenticationException;
 
-/// What a Kafka client's exception means, in one line.
+/// Translates Kafka client exceptions into one-line messages.
 public final class BusProblem {
 
     private BusProblem() {}
@@ -13,20 +13,20 @@ public final class BusProblem {
     public static String of(Throwable failure) {
         String why = firstLine(rootOf(failure));
         if (find(failure, SaslAuthenticationException.class).isPresent()) {
-            return "the login is refused: " + why;
+            return "authentication failed: " + why;
         }
         if (find(failure, CertPathBuilderException.class).isPresent()) {
-            return "the broker's certificate comes from an authority that is unknown here: neither fleet.crt in the"
-                    + " credentials nor ssl.truststore.location has it";
+            return "the broker's certificate was issued by an untrusted CA: it is neither in fleet.crt in the"
+                    + " credentials directory nor in ssl.truststore.location";
         }
         if (isRefusedCertificate(why)) {
-            return "the broker refuses this part's certificate (" + why
-                    + "): it is over, revoked, or of an authority that" + " the broker does not know";
+            return "the broker rejected this component's certificate (" + why
+                    + "): it is expired, revoked or issued by a CA that the broker does not trust";
         }
-        return find(failure, SSLException.class).isPresent() ? "no TLS connection: " + why : why;
+        return find(failure, SSLException.class).isPresent() ? "the TLS handshake failed: " + why : why;
     }
 
-    /// By the alerts of TLS (RFC 8446, section 6.2).
+    /// Recognizes the TLS alerts for a rejected certificate (RFC 8446, section 6.2).
     private static boolean isRefusedCertificate(String why) {
         return why.contains("fatal alert") && (why.contains("certificate") || why.contains("unknown_ca"));
     }
@@ -45,7 +45,7 @@ public final class BusProblem {
                 .orElse(root.getClass().getSimpleName());
     }
 
-    /// The first of that kind among `failure` and its causes.
+    /// Returns the first exception of type `kind` in the cause chain of `failure`.
     public static <T> Optional<T> find(Throwable failure, Class<T> kind) {
         for (Throwable each = failure; each != null; each = each.getCause()) {
             if (kind.isInstance(each)) {

@@ -18,7 +18,7 @@ import org.apache.kafka.common.security.JaasContext;
 /// lease depends on request timeouts and acknowledgements. Secrets are held as Kafka `Password`s, which print nothing.
 public record BusSecurity(Map<String, Object> settings) {
 
-    /// Kafka's own default.
+    /// Kafka's default: plain text without authentication.
     public static final BusSecurity NONE = new BusSecurity(Map.of());
 
     private static final String PROTOCOL = CommonClientConfigs.SECURITY_PROTOCOL_CONFIG;
@@ -27,13 +27,13 @@ public record BusSecurity(Map<String, Object> settings) {
         settings = Map.copyOf(settings);
     }
 
-    /// Reads what a file says: `named` by Kafka's names, which have `prefix` before them there. Throws
-    /// `IllegalArgumentException` with one line that names the setting, and never shows a secret.
+    /// Parses settings by their Kafka names, which have `prefix` in the configuration file. Throws
+    /// `IllegalArgumentException` with a one-line message that names the setting and contains no secret.
     public static BusSecurity of(Map<String, String> named, String prefix) {
         return of(named, prefix, Optional.empty());
     }
 
-    /// As [#of(Map, String)], but authenticates with `credentials` if `named` has no security settings.
+    /// As [#of(Map, String)], but authenticates with `credentials` if no security settings are configured.
     public static BusSecurity of(Map<String, String> named, String prefix, Optional<LiveCredentials> credentials) {
         Map<String, Object> settings = ClientSettings.backoffs(named, prefix);
         Map<String, String> security = new TreeMap<>(named);
@@ -68,7 +68,7 @@ public record BusSecurity(Map<String, Object> settings) {
         return security;
     }
 
-    /// TLS with the certificate of this part, which is also its login.
+    /// Uses TLS and authenticates with the component's certificate.
     public static BusSecurity of(LiveCredentials credentials) {
         return new BusSecurity(Map.of(
                 PROTOCOL,
@@ -92,18 +92,18 @@ public record BusSecurity(Map<String, Object> settings) {
             return parsed;
         } catch (ConfigException e) {
             throw new IllegalArgumentException(
-                    prefix + key.name + ": " + (key.type == ConfigDef.Type.PASSWORD ? "no text" : e.getMessage()));
+                    prefix + key.name + ": " + (key.type == ConfigDef.Type.PASSWORD ? "invalid value" : e.getMessage()));
         }
     }
 
-    /// Kafka would say so at the first connection only, and quote what may be a piece of the password.
+    /// Validates the JAAS configuration early. Kafka would do so only on connecting, and might quote the password.
     private void checkLogin(String prefix) {
         try {
             JaasContext.loadClientContext(settings);
         } catch (IllegalArgumentException | SecurityException _) {
             throw new IllegalArgumentException(prefix + SaslConfigs.SASL_JAAS_CONFIG
-                    + (settings.containsKey(SaslConfigs.SASL_JAAS_CONFIG) ? " cannot be read" : " is missing")
-                    + ": it has the form org.apache.kafka.common.security.scram.ScramLoginModule required"
+                    + (settings.containsKey(SaslConfigs.SASL_JAAS_CONFIG) ? " is invalid" : " is missing")
+                    + ": the expected format is org.apache.kafka.common.security.scram.ScramLoginModule required"
                     + " username=\"...\" password=\"...\";");
         }
     }
@@ -113,14 +113,14 @@ public record BusSecurity(Map<String, Object> settings) {
                 .toUpperCase(Locale.ROOT);
     }
 
-    /// Whether others on the way can neither read nor change what is said.
+    /// Whether the connection uses TLS.
     public boolean isEncrypted() {
         return protocol().endsWith("SSL");
     }
 
-    /// Names only.
+    /// Lists only the setting names, because values can be secrets.
     @Override
     public String toString() {
-        return "BusSecurity" + new TreeMap<>(settings).keySet();
+        return "KafkaSecurity" + new TreeMap<>(settings).keySet();
     }
 }

@@ -10,12 +10,12 @@ import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
-/// What the Kafka clients of all parts have in common: quick to give up on a broker that is gone, nothing lost, nothing
-/// read that was not committed. Each part adds to its map what it needs otherwise, and why. `client` is the name by
-/// which a broker's log and quotas know it.
+/// The Kafka client settings that all components share: short timeouts, acknowledgement by all in-sync replicas,
+/// and reading only committed records. Components add their own settings to the returned map. `clientId` identifies
+/// the client in broker logs and quotas.
 public final class ClientSettings {
 
-    /// Where the interceptors find the [SignedRecords].
+    /// The configuration key under which the interceptors find the [SignedRecords].
     private static final String RECORDS = "pgbaton.records";
 
     /// The timings that an operator may configure. Kafka's client doubles each from its initial value to its maximum,
@@ -49,8 +49,8 @@ public final class ClientSettings {
 
     private ClientSettings() {}
 
-    /// Parses the back-off settings in `named` and ignores all others. Throws `IllegalArgumentException` for an invalid
-    /// value; `prefix` precedes the setting's name in the message.
+    /// Parses the back-off settings in `configured` and ignores all others. Throws `IllegalArgumentException` for
+    /// an invalid value; `prefix` precedes the setting's name in the message.
     static Map<String, Object> backoffs(Map<String, String> named, String prefix) {
         Map<String, Object> settings = new HashMap<>();
         for (Backoff backoff : Backoff.values()) {
@@ -87,7 +87,7 @@ public final class ClientSettings {
         return settings;
     }
 
-    /// Bytes in, bytes out: what they mean is for `contracts` to say.
+    /// Keys and values are byte arrays, whose format `contracts` defines.
     public static Map<String, Object> producer(BusAddress bus, String client) {
         Map<String, Object> settings = common(bus, client);
         settings.put(ProducerConfig.KEY_SERIALIZER_CLASS_CONFIG, ByteArraySerializer.class);
@@ -112,9 +112,9 @@ public final class ClientSettings {
         settings.put(ConsumerConfig.ISOLATION_LEVEL_CONFIG, "read_committed");
         settings.put(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, false);
         settings.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "earliest");
-        // the failover service makes the topics, with the settings they need
+        // the failover service creates the topics with the required settings
         settings.put(ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS_CONFIG, false);
-        // how soon added partitions are seen
+        // bounds the time until added partitions are noticed
         settings.put(ConsumerConfig.METADATA_MAX_AGE_CONFIG, 10_000);
         settings.put(ConsumerConfig.DEFAULT_API_TIMEOUT_MS_CONFIG, 5_000);
         bus.records().ifPresent(signed -> {

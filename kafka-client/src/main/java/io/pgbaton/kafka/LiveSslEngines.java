@@ -10,11 +10,11 @@ import javax.net.ssl.SSLParameters;
 import org.apache.kafka.common.security.auth.SslEngineFactory;
 import org.jspecify.annotations.Nullable;
 
-/// TLS by [LiveCredentials]: a renewed certificate counts for the next connection, where Kafka's own way to read files
-/// goes on with the old one until the program ends. Made by Kafka's client.
+/// Creates TLS engines from [LiveCredentials], so that a renewed certificate applies to the next connection.
+/// Kafka's default factory would keep the old one until a restart. Instantiated by the Kafka client.
 public final class LiveSslEngines implements SslEngineFactory {
 
-    /// Where a client's settings have the [LiveCredentials].
+    /// The configuration key of the [LiveCredentials].
     static final String CREDENTIALS = "pgbaton.credentials";
 
     private @Nullable LiveCredentials credentials;
@@ -37,10 +37,10 @@ public final class LiveSslEngines implements SslEngineFactory {
 
     @Override
     public SSLEngine createServerSslEngine(String host, int port) {
-        throw new IllegalStateException("brokers have Kafka's own way to TLS");
+        throw new IllegalStateException("This factory supports only clients");
     }
 
-    /// The credentials renew themselves.
+    /// Returns false, because the credentials reload themselves.
     @Override
     public boolean shouldBeRebuilt(Map<String, Object> next) {
         return false;
@@ -63,6 +63,6 @@ public final class LiveSslEngines implements SslEngineFactory {
 
     @Override
     public void close() {
-        // nothing is open
+        // nothing to close
     }
 }

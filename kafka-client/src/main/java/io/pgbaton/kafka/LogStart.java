@@ -9,19 +9,19 @@ import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.OffsetAndTimestamp;
 import org.apache.kafka.common.TopicPartition;
 
-/// The offsets at which reading begins. A question that Kafka does not answer within `patience` ends in its
-/// `TimeoutException`.
+/// Finds the offsets at which consumers start reading. Each Kafka request throws a `TimeoutException` after
+/// `timeout`.
 public final class LogStart {
 
-    /// Every view in force stands in these (rule O5).
+    /// Every current view was written within this period (rule O5).
     private static final Duration DECISIONS_BACK = Duration.ofDays(2);
-    /// A log this short is read whole.
+    /// A partition with at most this many records is read from the beginning.
     private static final long SHORT = 100_000;
 
     private LogStart() {}
 
-    /// Of the decision log: a short one is read whole, of a long one the last two days. `ends` are the partitions with
-    /// their ends.
+    /// Returns the start offsets for the decision log: the beginning of a short partition, and the last two days of
+    /// a long one. `ends` are the end offsets.
     public static Map<TopicPartition, Long> ofDecisions(
             Consumer<?, ?> consumer, Map<TopicPartition, Long> ends, Instant now, Duration patience) {
         Map<TopicPartition, Long> starts = new HashMap<>(consumer.beginningOffsets(ends.keySet(), patience));
@@ -35,10 +35,10 @@ public final class LogStart {
         return starts;
     }
 
-    /// At the first record that was written since then; at the end where there is none.
+    /// Returns the offset of the first record written at or after `since`, or the end offset if there is none.
     public static Map<TopicPartition, Long> since(
             Consumer<?, ?> consumer, Collection<TopicPartition> logs, Instant since, Duration patience) {
-        // the end first: what is written between the two questions is not passed over
+        // fetch the end offsets first, so that records written between the two requests are not skipped
         return since(consumer, consumer.endOffsets(logs, patience), since, patience);
     }
 

@@ -12,7 +12,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Counts the records that were not signed well, and says of each kind once a minute what it was.
+/// Counts records that failed signature verification, and logs each kind of violation at most once a minute.
 public final class RefusedRecords implements RefusedRecord.Listener {
 
     private static final Logger LOG = LoggerFactory.getLogger(RefusedRecords.class);
@@ -22,7 +22,7 @@ public final class RefusedRecords implements RefusedRecord.Listener {
     private final Map<Kind, Count> counts = new ConcurrentHashMap<>();
     private final List<RefusedRecord.Listener> told = new CopyOnWriteArrayList<>();
 
-    /// What is counted as one, for metrics.
+    /// The labels of a counter.
     public record Kind(String topic, RefusedRecord.Reason reason) {}
 
     private static final class Count {
@@ -31,11 +31,11 @@ public final class RefusedRecords implements RefusedRecord.Listener {
         private long last;
         private String lastOne = "";
 
-        /// Whether it is time to say so.
+        /// Counts the record and returns whether it should be logged.
         synchronized boolean add(RefusedRecord record, long now) {
             all++;
             last = now;
-            lastOne = "the last one, of cluster \"" + record.cluster() + "\": " + record.details();
+            lastOne = "the latest was for cluster \"" + record.cluster() + "\": " + record.details();
             if (now - said < QUIET) {
                 return false;
             }
@@ -56,7 +56,7 @@ public final class RefusedRecords implements RefusedRecord.Listener {
         }
     }
 
-    /// `listener` hears of each, on the thread that reads: it must not wait.
+    /// Adds a listener for every violation. It runs on the consumer thread and must not block.
     public void tell(RefusedRecord.Listener listener) {
         told.add(listener);
     }
@@ -66,8 +66,8 @@ public final class RefusedRecords implements RefusedRecord.Listener {
         Count count = counts.computeIfAbsent(new Kind(record.topic(), record.reason()), _ -> new Count());
         if (count.add(record, System.nanoTime())) {
             LOG.warn(
-                    "{} records on {} that are {}: {} so far; {}",
-                    record.dropped() ? "dropping" : "taking, and would drop with signatures = require,",
+                    "{} records on {} that failed signature verification ({}): {} so far; {}",
+                    record.dropped() ? "Dropping" : "Accepting (because signatures = warn)",
                     record.topic(),
                     record.reason().word(),
                     count.all(),
@@ -87,15 +87,15 @@ public final class RefusedRecords implements RefusedRecord.Listener {
         return all;
     }
 
-    /// What was refused in the last ten minutes, a line for each kind.
+    /// Returns one line for each kind of violation that occurred in the last ten minutes.
     public List<String> problems() {
         long now = System.nanoTime();
         List<String> problems = new ArrayList<>();
         counts().forEach((kind, all) -> {
             Count count = counts.get(kind);
             if (count != null && count.isNews(now)) {
-                problems.add(all + " records on " + kind.topic() + " were "
-                        + kind.reason().word() + "; " + count.lastOne());
+                problems.add(all + " records on " + kind.topic() + " failed signature verification ("
+                        + kind.reason().word() + "); " + count.lastOne());
             }
         });
         return problems;

@@ -18,8 +18,8 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 
-/// By what one part signs the records that it writes, and tells which of those it reads count. Every client of Kafka
-/// does both by itself ([ClientSettings]): no code that writes or reads has to think of it.
+/// A component's configuration for signing and verifying records. [ClientSettings] installs it in every Kafka
+/// client as an interceptor, so application code never handles signatures.
 public final class SignedRecords {
 
     private static final int REHEARSALS = 25;
@@ -43,12 +43,12 @@ public final class SignedRecords {
         return new SignedRecords(credentials, rules);
     }
 
-    /// For one producer.
+    /// Creates a signer for one producer.
     RecordSigner signer() {
         return new RecordSigner(credentials, clock);
     }
 
-    /// For one consumer.
+    /// Creates a verifier for one consumer.
     RecordVerifier verifier() {
         return new RecordVerifier(credentials, rules, clock, refused);
     }
@@ -57,14 +57,14 @@ public final class SignedRecords {
         return clock;
     }
 
-    /// What this part read that was not signed well.
+    /// Returns the violations that this component's consumers have seen.
     public RefusedRecords refused() {
         return refused;
     }
 
-    /// Signs and checks for nobody: the first signature of a process takes as long as dozens of later ones. A
-    /// record that does not exist is signed with this part's own key and looked at as others will; then keys of
-    /// both kinds are used that others have.
+    /// Warms up the signature code, because the first signature in a process takes as long as dozens of later ones.
+    /// Signs and verifies a dummy record with this component's key, then exercises both key types that other
+    /// components use.
     public void rehearse() {
         RecordSigner signer = signer();
         RecordVerifier verifier =
@@ -89,12 +89,12 @@ public final class SignedRecords {
                         pair.getPublic(), content, CertificateSignature.of(pair.getPrivate(), content));
             }
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException(kind + " is part of every Java", e);
+            throw new IllegalStateException(kind + " is not available in this JVM", e);
         }
     }
 
     @Override
     public String toString() {
-        return "SignedRecords[" + credentials + ", " + rules + "]";
+        return "RecordSigning[" + credentials + ", " + rules + "]";
     }
 }

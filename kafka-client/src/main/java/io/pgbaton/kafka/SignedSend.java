@@ -9,9 +9,9 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.TimeoutException;
 
-/// Sends a record whose acknowledgement has to mean that its readers count it (rule D3). Kafka also takes what
-/// was signed too long ago, or by a host whose clock is wrong and that has not heard from Kafka yet: that is
-/// sent once more, by the time that the first acknowledgement told.
+/// Sends a record and reports success only if consumers will accept its timestamp (rule D3). Kafka also
+/// acknowledges a record that was signed too long ago, or with a wrong host clock before the first acknowledgement.
+/// Such a record is sent once more, with the broker time learned from the first attempt.
 public final class SignedSend {
 
     private final BusAddress bus;
@@ -24,7 +24,7 @@ public final class SignedSend {
         this.record = record;
     }
 
-    /// `done` hears what a producer's callback hears, once. Throws what [Producer#send] throws.
+    /// Calls `callback` exactly once, like a producer callback. Throws what [Producer#send] throws.
     public static void send(
             BusAddress bus, Producer<byte[], byte[]> producer, ProducerRecord<byte[], byte[]> record, Callback done) {
         new SignedSend(bus, producer, record).send(done, true);
@@ -45,8 +45,8 @@ public final class SignedSend {
             } else {
                 done.onCompletion(
                         taken,
-                        new TimeoutException("Kafka took a record that was signed " + (taken.timestamp() - signed)
-                                + " ms before, which is too long for its readers"));
+                        new TimeoutException("Kafka appended the record " + (taken.timestamp() - signed)
+                                + " ms after it was signed, so consumers will reject it"));
             }
         });
     }

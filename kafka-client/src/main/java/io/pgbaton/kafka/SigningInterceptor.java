@@ -10,7 +10,7 @@ import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.jspecify.annotations.Nullable;
 
-/// Signs each record on its way out. Made by Kafka's client.
+/// Signs every outgoing record. Instantiated by the Kafka client.
 public final class SigningInterceptor implements ProducerInterceptor<byte[], byte[]> {
 
     private @Nullable RecordSigner signer;
@@ -23,7 +23,7 @@ public final class SigningInterceptor implements ProducerInterceptor<byte[], byt
         clock = records.clock();
     }
 
-    /// A record may be sent more than once: each time it is signed anew.
+    /// Replaces any existing signature, because a record can be sent more than once.
     @Override
     public ProducerRecord<byte[], byte[]> onSend(ProducerRecord<byte[], byte[]> record) {
         byte[] signature =
@@ -44,6 +44,6 @@ public final class SigningInterceptor implements ProducerInterceptor<byte[], byt
 
     @Override
     public void close() {
-        // nothing is open
+        // nothing to close
     }
 }

@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Keeps from a reader what is not signed well. Its place in the log moves on all the same. Made by Kafka's client.
+/// Removes records without a valid signature. The consumer's position still advances past them. Instantiated by the
+/// Kafka client.
 public final class VerifyingInterceptor implements ConsumerInterceptor<byte[], byte[]> {
 
     private static final Logger LOG = LoggerFactory.getLogger(VerifyingInterceptor.class);
@@ -51,14 +52,14 @@ public final class VerifyingInterceptor implements ConsumerInterceptor<byte[], b
         return new ConsumerRecords<>(good, read.nextOffsets());
     }
 
-    /// Kafka's client would hand on all that was read, unseen, after an exception here.
+    /// Never throws, because the Kafka client would then deliver the whole batch unverified.
     private static boolean accepts(RecordVerifier judge, ConsumerRecord<byte[], byte[]> record) {
         try {
             return record.timestampType() == TimestampType.LOG_APPEND_TIME
                     ? judge.accepts(signed(record))
                     : judge.acceptsSelfDated(signed(record));
         } catch (RuntimeException e) {
-            LOG.error("dropped a record on {} that could not be judged", record.topic(), e);
+            LOG.error("Failed to verify a record on {}; dropping it", record.topic(), e);
             return false;
         }
     }
@@ -77,11 +78,11 @@ public final class VerifyingInterceptor implements ConsumerInterceptor<byte[], b
 
     @Override
     public void onCommit(Map<TopicPartition, OffsetAndMetadata> offsets) {
-        // nothing depends on it
+        // commits need no handling
     }
 
     @Override
     public void close() {
-        // nothing is open
+        // nothing to close
     }
 }

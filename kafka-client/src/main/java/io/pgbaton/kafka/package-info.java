@@ -1,4 +1,5 @@
-/// How every part reaches Kafka: addresses and security, the settings that all clients share, and where reading begins.
+/// Kafka access for all components: connection and security settings, record signing, start offsets and
+/// connectivity checks.
 @NullMarked
 package io.pgbaton.kafka;
 

@@ -32,12 +32,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Gives parts on other hosts their credentials. Who somebody is says a join token or the certificate that he
-/// has, and never what he asks for. Each question reads the authority's files anew: the command line changes
+/// Issues credentials to components on other hosts. The identity comes from the join token or the existing
+/// certificate, never from the signing request. The CA files are read for every request, because the CLI can change
 /// them.
 public record CredentialsIssuer(AuthorityFolder folder, InstantSource clock) {
 
-    /// A question that somebody kept is no good later.
+    /// Limits the time in which a captured request can be replayed.
     private static final Duration QUESTION_COUNTS = Duration.ofHours(1);
     private static final int MOST_REQUESTS = 3;
 
@@ -45,15 +45,15 @@ public record CredentialsIssuer(AuthorityFolder folder, InstantSource clock) {
 
     public record Issued(IssuedCredentials credentials) implements Answer {}
 
-    /// `why` is a line for who asked.
+    /// `reason` is a one-line message for the client.
     public record Refused(String why) implements Answer {}
 
-    /// Whom to trust: no secret.
+    /// Returns the CA certificates and revocation lists, which are public.
     public IssuedCredentials trusted() {
         return answer(List.of(), new byte[0]);
     }
 
-    /// Uses the token up, and nothing else does.
+    /// Issues a node's first certificate and consumes the join token.
     public Answer join(JoinRequest request) {
         JoinTokens tokens = new JoinTokens(folder, clock);
         return switch (tokens.find(request.id(), request.secret())) {
@@ -63,14 +63,14 @@ public record CredentialsIssuer(AuthorityFolder folder, InstantSource clock) {
         };
     }
 
-    /// Somebody has a token, and uses it wrongly: that may be a thief, and is told.
+    /// Records the misuse of a valid token secret in the journal, because the token may have been stolen.
     private Refused refused(String why, JoinTokens.Offer offer, String id) {
         if (new JoinTokens(folder, clock).isTold(id)) {
             new AuthorityJournal(folder, clock)
                     .add(
                             EventKind.ACCESS_DENIED,
                             offer.cluster(),
-                            "a join token was refused: " + why,
+                            "Rejected a join token: " + why,
                             Map.of("action", "join", "node", offer.node().toString()));
         }
         return new Refused(why);
@@ -82,7 +82,7 @@ public record CredentialsIssuer(AuthorityFolder folder, InstantSource clock) {
         if (other) {
             return refused(
                     "the join token is for node " + offer.node() + " of cluster " + offer.cluster()
-                            + ", and this is node " + request.node() + " of cluster " + request.cluster(),
+                            + ", but this is node " + request.node() + " of cluster " + request.cluster(),
                     offer,
                     request.id());
         }
@@ -97,7 +97,7 @@ public record CredentialsIssuer(AuthorityFolder folder, InstantSource clock) {
                 }
             }
             if (!tokens.take(request.id())) {
-                return new Refused("the join token was used a moment ago: make another one");
+                return new Refused("the join token was just used by another request: create a new one");
             }
             X509Certificate issued =
                     authority.issue(identity, received.key(), received.hosts(), NewCredentials.lifeOf(identity));
@@ -105,14 +105,14 @@ public record CredentialsIssuer(AuthorityFolder folder, InstantSource clock) {
                     .add(
                             EventKind.NODE_ENROLLED,
                             offer.cluster(),
-                            "node " + offer.node() + " of " + offer.cluster() + " joined the fleet, as "
+                            "Node " + offer.node() + " of cluster " + offer.cluster() + " was enrolled with hosts "
                                     + String.join(", ", received.hosts()),
                             Map.of("identity", identity.uri(), "hosts", String.join(",", received.hosts())));
             return new Issued(answer(List.of(issued), heartbeatKeys(identity, issued)));
         } catch (CredentialsProblem e) {
             return new Refused(String.valueOf(e.getMessage()));
         } catch (IOException e) {
-            return new Refused("the authority's files cannot be read or written: " + e.getMessage());
+            return new Refused("failed to read or write the CA files: " + e.getMessage());
         }
     }
 
@@ -122,15 +122,15 @@ public record CredentialsIssuer(AuthorityFolder folder, InstantSource clock) {
             return Optional.empty();
         }
         if (!offer.hosts().isEmpty()) {
-            return Optional.of("the join token is for " + String.join(", ", offer.hosts()) + ", and not for " + host);
+            return Optional.of("the join token is valid for " + String.join(", ", offer.hosts()) + ", but not for " + host);
         }
         return new KnownHosts(folder.hosts())
                 .takenBy(host, identity)
-                .map(owner -> host + " stands in the certificate of " + owner
-                        + ": when both are there, say so to the token, `pgbaton security join --hosts " + host + "`");
+                .map(owner -> host + " is already in the certificate of " + owner
+                        + ": if both run on that host, create the token with `pgbaton security join --hosts " + host + "`");
     }
 
-    /// The next certificates of who has one that counts.
+    /// Renews the certificates of a component that has a valid certificate.
     public Answer renew(RenewalRequest request) {
         try {
             X509Certificate own = (X509Certificate) CertificateFactory.getInstance("X.509")
@@ -141,50 +141,50 @@ public record CredentialsIssuer(AuthorityFolder folder, InstantSource clock) {
             Optional<String> problem = trusted.problem(own, now, new Readmission(folder, clock).grace());
             Optional<Identity> identity = Identity.of(own);
             if (problem.isPresent() || identity.isEmpty()) {
-                return new Refused("the certificate counts for nothing here: "
-                        + problem.orElse("it is of no part of a fleet")
-                        + ". Enrol this part again, or let all that ended"
-                        + " back in: `pgbaton security renew --readmit 2h` on the authority's host");
+                return new Refused("the certificate was rejected: "
+                        + problem.orElse("it has no pgbaton identity")
+                        + ". Enroll this component again, or allow expired certificates to be renewed"
+                        + " by running `pgbaton security renew --readmit 2h` on the CA host");
             }
             if (!request.isSignedBy(own)) {
-                return new Refused("the question is not signed by the key of "
+                return new Refused("the request is not signed with the key of "
                         + identity.get().uri());
             }
             if (FreshKeys.isForDecisions(own.getPublicKey())) {
-                return new Refused("a decision key renews nothing: the question has to be signed by tls.key");
+                return new Refused("a renewal request must be signed with tls.key, not with a decision key");
             }
             Duration apart =
                     Duration.between(Instant.ofEpochMilli(request.at()), now).abs();
             if (apart.compareTo(QUESTION_COUNTS) > 0) {
                 return new Refused(
-                        "the clocks of both hosts are " + apart.toMinutes() + " minutes apart: set them right");
+                        "the clocks of the client and the CA host differ by " + apart.toMinutes() + " minutes: synchronize them");
             }
             if (identity.get() instanceof Identity.Person || request.requests().size() > MOST_REQUESTS) {
                 return new Refused(
-                        "a person's certificate is not renewed by itself: `pgbaton security issue` makes a new one");
+                        "user certificates are not renewed automatically: run `pgbaton security issue` to create a new one");
             }
             return Authority.whileNobodyRevokes(folder, () -> renewed(request, own, identity.get()));
         } catch (CertificateException | ClassCastException e) {
-            return new Refused("the certificate cannot be read");
+            return new Refused("the certificate cannot be parsed");
         } catch (CredentialsProblem e) {
             return new Refused(String.valueOf(e.getMessage()));
         }
     }
 
-    /// Who was revoked meanwhile gets nothing that the list does not have.
+    /// Checks revocation again under the lock, so that a concurrently revoked component gets no new certificate.
     private Answer renewed(RenewalRequest request, X509Certificate own, Identity identity) {
         if (new TrustedAuthorities(PemFile.certificates(folder.certificates()), folder.revocations()).isRevoked(own)) {
-            return new Refused("the certificate counts for nothing here: it is revoked");
+            return new Refused("the certificate was rejected: it is revoked");
         }
         List<X509Certificate> issued = issue(request, own, identity);
         X509Certificate newest = issued.isEmpty() ? own : issued.getFirst();
         return new Issued(answer(issued, heartbeatKeys(identity, newest)));
     }
 
-    /// For TLS it keeps its hosts; keys of another kind sign records, and have none.
+    /// TLS certificates keep their hosts. Certificates for decision keys have none.
     private List<X509Certificate> issue(RenewalRequest request, X509Certificate own, Identity identity) {
         if (request.requests().isEmpty()) {
-            return List.of(); // for which the authority's key need not be here
+            return List.of(); // works while the CA key is offline
         }
         Authority authority = Authority.open(folder, clock);
         List<X509Certificate> issued = new ArrayList<>();
@@ -218,7 +218,7 @@ public record CredentialsIssuer(AuthorityFolder folder, InstantSource clock) {
         try {
             return certificate.getEncoded();
         } catch (CertificateEncodingException e) {
-            throw new IllegalStateException("a certificate that was read can be written", e);
+            throw new IllegalStateException("Failed to encode a parsed certificate", e);
         }
     }
 
@@ -226,7 +226,7 @@ public record CredentialsIssuer(AuthorityFolder folder, InstantSource clock) {
         try {
             return list.getEncoded();
         } catch (CRLException e) {
-            throw new IllegalStateException("a list that was read can be written", e);
+            throw new IllegalStateException("Failed to encode a parsed revocation list", e);
         }
     }
 }

@@ -27,8 +27,7 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// The join tokens of a fleet. One is open until it is used or withdrawn, or its time is over, and never open
-/// again.
+/// The fleet's join tokens. A token is valid until it is used, is withdrawn or expires.
 public record JoinTokens(AuthorityFolder folder, InstantSource clock) {
 
     public static final Duration USUAL_LIFE = Duration.ofHours(1);
@@ -40,8 +39,8 @@ public record JoinTokens(AuthorityFolder folder, InstantSource clock) {
     private static final String REFUSED = ".refused";
     private static final int MOST_REFUSALS = 10;
 
-    /// What a token is good for. `hosts` are patterns for the names and addresses that the certificate may
-    /// have; without any it may have those that are nobody else's. `secret` is a hash.
+    /// What a token permits. `hosts` are patterns for the names and addresses allowed in the certificate; if empty,
+    /// any host that belongs to no other identity is allowed. `secret` is a hash.
     public record Offer(ClusterId cluster, NodeId node, List<String> hosts, Instant until, String secret) {
 
         @Override
@@ -50,18 +49,18 @@ public record JoinTokens(AuthorityFolder folder, InstantSource clock) {
         }
     }
 
-    /// What became of a token.
+    /// The result of looking up a token.
     public sealed interface Finding {}
 
     public record Open(Offer offer) implements Finding {}
 
-    /// `offer` is what it was good for, told only to who knows the secret.
+    /// `offer` is present only if the caller supplied the correct secret.
     public record Closed(String why, Optional<Offer> offer) implements Finding {}
 
     public JoinToken create(ClusterId cluster, NodeId node, List<String> hosts, Duration life) {
         if (!Files.exists(folder.issuer())) {
             throw new CredentialsProblem(
-                    folder.issuer() + " is missing: it says where nodes reach the failover service,"
+                    folder.issuer() + " is missing: it must contain the URL at which nodes reach the failover service,"
                             + " such as https://services:8741");
         }
         String id = random(8);
@@ -75,14 +74,14 @@ public record JoinTokens(AuthorityFolder folder, InstantSource clock) {
                     PemFile.certificates(folder.certificates()).getFirst());
             return new JoinToken(Files.readString(folder.issuer()).strip(), authority, id, secret);
         } catch (IOException e) {
-            throw new CredentialsProblem("cannot make a join token: " + e.getMessage());
+            throw new CredentialsProblem("failed to create a join token: " + e.getMessage());
         }
     }
 
-    /// Who does not know the secret learns nothing of the token.
+    /// Looks up a token. A wrong secret gives the same result as an unknown ID.
     public Finding find(String id, String secret) {
         Closed unknown = new Closed(
-                "there is no such join token: `pgbaton security join CLUSTER NODE` makes one", Optional.empty());
+                "unknown join token: run `pgbaton security join CLUSTER NODE` to create one", Optional.empty());
         if (!ID.matcher(id).matches()) {
             return unknown;
         }
@@ -96,17 +95,17 @@ public record JoinTokens(AuthorityFolder folder, InstantSource clock) {
                 + known.get().cluster();
         if (open.isEmpty()) {
             return new Closed(
-                    whose + " was used already: make another one, and if it was not you who used it, run"
+                    whose + " has already been used: create a new one. If you did not use it, run"
                             + " `pgbaton security revoke node/" + known.get().cluster() + "/"
                             + known.get().node() + "`",
                     known);
         }
         return clock.instant().isAfter(open.get().until())
-                ? new Closed(whose + " was good until " + open.get().until() + ": make another one", known)
+                ? new Closed(whose + " expired at " + open.get().until() + ": create a new one", known)
                 : new Open(open.get());
     }
 
-    /// Of several who have the same token, one gets true.
+    /// Marks a token as used. Of several concurrent callers, exactly one gets true.
     boolean take(String id) throws IOException {
         Path file = folder.joins().resolve(id);
         try {
@@ -117,7 +116,8 @@ public record JoinTokens(AuthorityFolder folder, InstantSource clock) {
         }
     }
 
-    /// Whether a refusal is told: of each token the first ones. Who tries for ever fills no disk.
+    /// Whether to record a refusal. Only the first few per token are recorded, so that retries cannot fill the
+    /// disk.
     boolean isTold(String id) {
         Path counted = folder.joins().resolve(id + REFUSED);
         try {
@@ -131,7 +131,7 @@ public record JoinTokens(AuthorityFolder folder, InstantSource clock) {
         }
     }
 
-    /// Those that somebody could still use.
+    /// Returns the tokens that can still be used.
     public List<Offer> open() {
         return files().filter(file -> !file.toString().endsWith(USED))
                 .flatMap(file -> read(file).stream())
@@ -139,14 +139,14 @@ public record JoinTokens(AuthorityFolder folder, InstantSource clock) {
                 .toList();
     }
 
-    /// Whether somebody could still become this node.
+    /// Whether a usable token exists for this node.
     public boolean isOpen(ClusterId cluster, NodeId node) {
         return open().stream()
                 .anyMatch(
                         offer -> offer.cluster().equals(cluster) && offer.node().equals(node));
     }
 
-    /// Nobody gets credentials of this node by an older token any more.
+    /// Invalidates all existing tokens for this node.
     public void withdraw(ClusterId cluster, NodeId node) {
         remove(offer -> offer.cluster().equals(cluster) && offer.node().equals(node));
     }
@@ -164,7 +164,7 @@ public record JoinTokens(AuthorityFolder folder, InstantSource clock) {
                     Files.deleteIfExists(
                             file.resolveSibling(file.getFileName().toString().replace(USED, "") + REFUSED));
                 } catch (IOException e) {
-                    throw new CredentialsProblem("cannot withdraw a join token: " + e.getMessage());
+                    throw new CredentialsProblem("failed to delete a join token: " + e.getMessage());
                 }
             }
         }
@@ -177,7 +177,7 @@ public record JoinTokens(AuthorityFolder folder, InstantSource clock) {
         try (Stream<Path> files = Files.list(folder.joins())) {
             return files.toList().stream();
         } catch (IOException e) {
-            throw new CredentialsProblem(folder.joins() + " cannot be read: " + e.getMessage());
+            throw new CredentialsProblem("failed to read " + folder.joins() + ": " + e.getMessage());
         }
     }
 
@@ -206,7 +206,7 @@ public record JoinTokens(AuthorityFolder folder, InstantSource clock) {
             return HexFormat.of()
                     .formatHex(MessageDigest.getInstance("SHA-256").digest(secret.getBytes(StandardCharsets.UTF_8)));
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("SHA-256 is part of every Java", e);
+            throw new IllegalStateException("SHA-256 is not available in this JVM", e);
         }
     }
 

@@ -11,24 +11,24 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.time.format.DateTimeParseException;
 
-/// A time in which parts get new certificates also by one that has ended: for a fleet that was switched off for longer
-/// than these last. Whoever has an old key of a part gets in then, too, unless it was revoked.
+/// A time window in which expired certificates can be renewed, for a fleet that was shut down for longer than their
+/// validity. During the window, any old component key that was not revoked can be used to obtain a certificate.
 public record Readmission(AuthorityFolder folder, InstantSource clock) {
 
     private static final Duration HOWEVER_LONG = Duration.ofDays(3_650);
 
-    /// Answers when it is over.
+    /// Opens the window and returns its end.
     public Instant open(Duration length) {
         Instant until = clock.instant().plus(length);
         try {
             PrivateFile.write(folder.readmission(), until.toString().getBytes(StandardCharsets.US_ASCII));
             return until;
         } catch (IOException e) {
-            throw new CredentialsProblem(folder.readmission() + " cannot be written: " + e.getMessage());
+            throw new CredentialsProblem("failed to write " + folder.readmission() + ": " + e.getMessage());
         }
     }
 
-    /// For how long after its end a certificate is good for a new one.
+    /// Returns how long after its expiry a certificate can be renewed.
     Duration grace() {
         try {
             boolean open = Files.exists(folder.readmission())

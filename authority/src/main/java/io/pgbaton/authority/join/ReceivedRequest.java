@@ -19,32 +19,32 @@ import org.bouncycastle.pkcs.PKCSException;
 import org.bouncycastle.pkcs.jcajce.JcaPKCS10CertificationRequest;
 import org.jspecify.annotations.Nullable;
 
-/// What counts of a certificate signing request (PKCS #10): whose key it is, which who sent it has, and which
-/// hosts it asks for. Subject and everything else are passed over.
+/// The public key and hosts of a verified certificate signing request (PKCS #10). The subject and all other
+/// attributes are ignored.
 record ReceivedRequest(PublicKey key, List<String> hosts) {
 
-    /// Throws a [CredentialsProblem] with a line for who sent it.
+    /// Throws a [CredentialsProblem] with a message for the client if the request is invalid.
     static ReceivedRequest parse(byte[] der) {
         try {
             JcaPKCS10CertificationRequest request = new JcaPKCS10CertificationRequest(der);
             PublicKey key = request.getPublicKey();
             if (!request.isSignatureValid(new JcaContentVerifierProviderBuilder().build(key))) {
-                throw new CredentialsProblem("the signing request is not signed by its own key");
+                throw new CredentialsProblem("the signing request is not signed with its own key");
             }
             return new ReceivedRequest(key, hostsOf(request.getRequestedExtensions()));
         } catch (IOException | GeneralSecurityException | OperatorCreationException | PKCSException e) {
             throw unreadable();
         } catch (IllegalArgumentException | IllegalStateException | ClassCastException e) {
-            // what the parser makes of foreign bytes
+            // Bouncy Castle throws these for malformed input
             throw unreadable();
         }
     }
 
     private static CredentialsProblem unreadable() {
-        return new CredentialsProblem("that is no signing request: PKCS #10 in DER is expected");
+        return new CredentialsProblem("invalid signing request: expected PKCS #10 in DER format");
     }
 
-    /// An address that comes as a name was not looked at as one.
+    /// Returns an empty string for an IP address submitted as a DNS name, so that it is rejected.
     private static String nameIn(GeneralName name) {
         String host = String.valueOf(name.getName());
         return CertificateHosts.isAddress(host) ? "" : host;
@@ -67,7 +67,7 @@ record ReceivedRequest(PublicKey key, List<String> hosts) {
             };
             if (!CertificateHosts.isHost(host)) {
                 throw new CredentialsProblem(
-                        "the signing request asks for more than names and addresses of hosts: who it is for says the token");
+                        "the signing request may contain only host names and IP addresses; the join token determines the identity");
             }
             hosts.add(host);
         }

@@ -1,4 +1,5 @@
-/// How parts on other hosts get certificates: the first one by a join token, the next by the one before.
+/// Issues certificates to remote components: the first for a join token, and later ones for the current
+/// certificate.
 @NullMarked
 package io.pgbaton.authority.join;
 

@@ -12,7 +12,7 @@ import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
 
-/// What one part may do with something. `name` ends with `*` when it is the beginning of names.
+/// The operations that a principal may perform on a Kafka resource. A `name` that ends with `*` is a prefix.
 public record KafkaRight(String principal, ResourceType resource, String name, List<AclOperation> operations) {
 
     private boolean isPrefix() {
@@ -31,7 +31,7 @@ public record KafkaRight(String principal, ResourceType resource, String name, L
                         pattern, new AccessControlEntry(principal, "*", operation, AclPermissionType.ALLOW)));
     }
 
-    /// The words that `kafka-acls.sh --add` takes.
+    /// Returns the arguments for `kafka-acls.sh --add`.
     String words() {
         String what = switch (resource) {
             case CLUSTER -> "--cluster";

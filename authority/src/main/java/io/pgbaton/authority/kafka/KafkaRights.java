@@ -29,9 +29,9 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.quota.ClientQuotaAlteration;
 import org.apache.kafka.common.quota.ClientQuotaEntity;
 
-/// Who may do what at Kafka, by the certificate that he logs in with. All agents are one to it: which node may
-/// say what, its signature tells. Nobody may delete, and nobody but brokers and the administrator may change
-/// settings and rights.
+/// The Kafka ACLs of each component, by certificate principal. All agents share one principal; record signatures
+/// distinguish the nodes. No component may delete topics, and only brokers and the administrator may change
+/// settings and ACLs.
 public final class KafkaRights {
 
     private static final String FAILOVER = "User:failover";
@@ -39,7 +39,7 @@ public final class KafkaRights {
     private static final String MONITOR = "User:monitor";
     private static final String NOTIFIER = "User:notifier";
 
-    /// Heartbeats of one agent are 2 KiB a second.
+    /// An agent's heartbeats need 2 KiB per second.
     private static final double AGENTS_BYTES_PER_SECOND = 256 * 1024;
 
     private static final int PATIENCE_SECONDS = 15;
@@ -50,7 +50,7 @@ public final class KafkaRights {
         return all(List.of());
     }
 
-    /// `notifierTopics` are those that subscriptions lead to.
+    /// `notifierTopics` are the topics that notifier subscriptions write to.
     public static List<KafkaRight> all(List<String> notifierTopics) {
         return Stream.concat(
                         ofTheFleet().stream(),
@@ -82,7 +82,7 @@ public final class KafkaRights {
         return new KafkaRight(principal, TOPIC, topic.topicName(), List.of(operations));
     }
 
-    /// What Kafka takes from the brokers' own files only, read at their start.
+    /// Returns the settings that must be in each broker's configuration file and require a restart.
     public static Map<String, String> brokerSettings() {
         Map<String, String> settings = new TreeMap<>();
         settings.put("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer");
@@ -94,7 +94,8 @@ public final class KafkaRights {
         return settings;
     }
 
-    /// Lines for a shell that give `rights`. `client` is a file with the administrator's login.
+    /// Returns the shell commands that create the ACLs. `client` is a properties file with the administrator's
+    /// login.
     public static List<String> commands(List<KafkaRight> rights, String bootstrapServers, String client) {
         String at = " --bootstrap-server " + bootstrapServers + " --command-config " + client;
         List<String> lines = new ArrayList<>();
@@ -104,14 +105,14 @@ public final class KafkaRights {
         return lines;
     }
 
-    /// Gives [#all], as below.
+    /// Applies [#all].
     public static List<String> apply(Admin admin) throws ExecutionException, InterruptedException, TimeoutException {
         return apply(all(), admin);
     }
 
-    /// Gives `rights`, and limits what an agent writes. It may be done again. Answers which of
-    /// [#brokerSettings] a broker has otherwise, a line each: those cannot be set from here. Throws what
-    /// Kafka's clients throw.
+    /// Creates the ACLs and the agents' producer quota. This is idempotent. Returns one line for each of
+    /// [#brokerSettings] that differs on a broker, because those cannot be set remotely. Exceptions of the Kafka
+    /// client are propagated.
     public static List<String> apply(List<KafkaRight> rights, Admin admin)
             throws ExecutionException, InterruptedException, TimeoutException {
         admin.createAcls(rights.stream().flatMap(KafkaRight::bindings).toList())
@@ -119,7 +120,7 @@ public final class KafkaRights {
                 .get(PATIENCE_SECONDS, TimeUnit.SECONDS);
         Map<String, String> everyAgent = new HashMap<>();
         everyAgent.put(ClientQuotaEntity.USER, "agent");
-        everyAgent.put(ClientQuotaEntity.CLIENT_ID, null); // each client by itself
+        everyAgent.put(ClientQuotaEntity.CLIENT_ID, null); // the quota applies to each client separately
         admin.alterClientQuotas(List.of(new ClientQuotaAlteration(
                         new ClientQuotaEntity(everyAgent),
                         List.of(new ClientQuotaAlteration.Op("producer_byte_rate", AGENTS_BYTES_PER_SECOND)))))

@@ -1,4 +1,4 @@
-/// What the parts may do at a Kafka that belongs to the fleet, and what its brokers have to be told.
+/// The ACLs and broker settings for a Kafka cluster that is dedicated to pgbaton.
 @NullMarked
 package io.pgbaton.authority.kafka;
 

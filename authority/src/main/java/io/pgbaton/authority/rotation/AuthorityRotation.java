@@ -24,13 +24,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// Replaces the authority. While both are trusted, all parts renew their certificates by themselves, since
-/// another one is the first in [AuthorityFolder#certificates].
+/// Rotates the CA. While both CAs are trusted, components renew their certificates automatically, because the first
+/// CA in [AuthorityFolder#certificates] has changed.
 public record AuthorityRotation(SecurityFolder fleet, InstantSource clock) implements KeyRotation {
 
     private static final int NAMED = 5;
-    /// A view in force is written, and signed, once a day (rule O5). Who starts anew must not find one by a
-    /// signer that he does not know.
+    /// The current view is rewritten and signed once a day (rule O5). A component that restarts must not find only
+    /// views from a signer that it does not trust.
     private static final Duration ALL_SIGNED_AGAIN = Duration.ofDays(2);
 
     private AuthorityFolder files() {
@@ -41,7 +41,7 @@ public record AuthorityRotation(SecurityFolder fleet, InstantSource clock) imple
         return Files.exists(files().nextKey());
     }
 
-    /// Whether both say what is revoked: the last thing that [#prepare] makes.
+    /// Whether both CAs have a revocation list, which is the last thing that [#prepare] creates.
     private boolean isListed() {
         return new TrustedAuthorities(PemFile.certificates(files().certificates()), files().revocations()).haveLists();
     }
@@ -53,13 +53,13 @@ public record AuthorityRotation(SecurityFolder fleet, InstantSource clock) imple
     @Override
     public RotationStep prepare() {
         if (isPrepared() && isListed()) {
-            return new RotationStep.Done("there is a second authority, which everybody learns to trust");
+            return new RotationStep.Done("the new CA exists and is being distributed to all components");
         }
         return isUsed()
-                ? new RotationStep.OutOfOrder("the last change of the authority is not finished: "
-                        + "`pgbaton security rotate authority finish` comes first")
+                ? new RotationStep.OutOfOrder("the previous CA rotation is not finished: "
+                        + "run `pgbaton security rotate authority finish` first")
                 : new RotationStep.Due(
-                        "a second authority, which everybody trusts from now on, and which issues nothing yet", () -> {
+                        "create a new CA, which all components trust but which does not issue certificates yet", () -> {
                             Authority.createNext(files(), clock);
                             fleet.tellParts();
                         });
@@ -73,19 +73,19 @@ public record AuthorityRotation(SecurityFolder fleet, InstantSource clock) imple
     public RotationStep use() {
         if (!isPrepared()) {
             return isUsed()
-                    ? new RotationStep.Done("the new authority issues all certificates")
-                    : new RotationStep.OutOfOrder("there is no second authority yet: "
-                            + "`pgbaton security rotate authority prepare` comes first");
+                    ? new RotationStep.Done("the new CA issues all certificates")
+                    : new RotationStep.OutOfOrder("there is no new CA yet: "
+                            + "run `pgbaton security rotate authority prepare` first");
         }
         return KeyRotation.from(
                 KeyRotation.knownFrom(files().nextKey()),
                 clock.instant(),
-                "the new authority issues all certificates from now on; parts renew theirs within minutes",
+                "issue all certificates with the new CA; components renew theirs within minutes",
                 KeyRotation.writing(this::swap));
     }
 
     private void swap() throws IOException {
-        // a copy, since until the last move the old key is the one in use; nothing is left of one that was lost
+        // copy the old key, which stays in use until the final move; an empty file marks a lost key
         PrivateFile.write(
                 files().formerKey(), Files.exists(files().key()) ? Files.readAllBytes(files().key()) : new byte[0]);
         List<X509Certificate> all = new ArrayList<>(PemFile.certificates(files().certificates()));
@@ -93,7 +93,7 @@ public record AuthorityRotation(SecurityFolder fleet, InstantSource clock) imple
                 .filter(one -> new Credentials.KeyPairOf(List.of(one), PemFile.key(files().nextKey())).isPair())
                 .findFirst()
                 .orElseThrow(
-                        () -> new IOException(files().nextKey() + " is the key of none in " + files().certificates()));
+                        () -> new IOException(files().nextKey() + " does not match any certificate in " + files().certificates()));
         all.remove(next);
         all.addFirst(next);
         writeAuthorities(all);
@@ -111,9 +111,9 @@ public record AuthorityRotation(SecurityFolder fleet, InstantSource clock) imple
     public RotationStep finish() {
         if (!isUsed()) {
             return isPrepared()
-                    ? new RotationStep.OutOfOrder("the new authority is not used yet: "
-                            + "`pgbaton security rotate authority use` comes first")
-                    : new RotationStep.Done("there is one authority");
+                    ? new RotationStep.OutOfOrder("the new CA is not in use yet: "
+                            + "run `pgbaton security rotate authority use` first")
+                    : new RotationStep.Done("only one CA is trusted");
         }
         Runnable deed = KeyRotation.writing(this::forgetFormer);
         List<String> behind = behind();
@@ -121,21 +121,21 @@ public record AuthorityRotation(SecurityFolder fleet, InstantSource clock) imple
             Instant from = KeyRotation.writtenAt(files().formerKey()).plus(ALL_SIGNED_AGAIN);
             return clock.instant().isBefore(from)
                     ? new RotationStep.TooEarly(
-                            "decisions that count were signed under the old authority, and are signed again once a day: do"
-                                    + " this after " + from,
+                            "current decisions are signed under the old CA and are signed again once a day: run"
+                                    + " this step after " + from,
                             deed)
                     : new RotationStep.Due(
-                            "the old authority counts no more, nor does what it issued, also tokens from before", deed);
+                            "stop trusting the old CA and all certificates and tokens issued under it", deed);
         }
         String more = behind.size() > NAMED ? " and " + (behind.size() - NAMED) + " others" : "";
         return new RotationStep.TooEarly(
                 "the certificates of " + String.join(", ", behind.subList(0, Math.min(NAMED, behind.size()))) + more
-                        + " are still of the old authority: parts that run renew theirs by themselves, `pgbaton security renew`"
-                        + " those in folders here",
+                        + " are still from the old CA: running components renew theirs automatically; run `pgbaton security renew`"
+                        + " to renew those stored on this host",
                 deed);
     }
 
-    /// Whose certificate in force is not of the authority that issues now.
+    /// Returns the identities whose latest valid certificate is not from the current CA.
     private List<String> behind() {
         Authority authority = Authority.open(files(), clock);
         Instant now = clock.instant();
@@ -162,7 +162,7 @@ public record AuthorityRotation(SecurityFolder fleet, InstantSource clock) imple
     @Override
     public Optional<String> underWay() {
         return isPrepared()
-                ? Optional.of("a second authority is trusted; next: use")
-                : isUsed() ? Optional.of("the new authority issues; next: finish") : Optional.empty();
+                ? Optional.of("the new CA is trusted; next: use")
+                : isUsed() ? Optional.of("the new CA issues certificates; next: finish") : Optional.empty();
     }
 }

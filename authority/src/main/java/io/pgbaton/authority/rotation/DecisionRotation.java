@@ -22,13 +22,12 @@ import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
-/// Replaces the keys with which the failover services on this host sign decisions. The next one is made ahead,
-/// and whoever trusts the authority believes it at once: so it can be used although the authority is out of
-/// reach.
+/// Rotates the decision-signing keys of the failover services on this host. The next key is created in advance and
+/// is trusted by every component that trusts the CA, so it can be activated while the CA is offline.
 public record DecisionRotation(SecurityFolder fleet, InstantSource clock) implements KeyRotation {
 
     private static final String FORMER = "decision-former.crt";
-    /// A service looks at its files once a second, and what is revoked is so from the beginning of a second.
+    /// A service checks its files once a second, and revocation times are truncated to whole seconds.
     private static final Duration NOTICED = Duration.ofSeconds(2);
 
     private List<CredentialsFolder> deciding() {
@@ -50,8 +49,8 @@ public record DecisionRotation(SecurityFolder fleet, InstantSource clock) implem
         List<CredentialsFolder> without =
                 deciding().stream().filter(part -> !hasNext(part)).toList();
         return without.isEmpty()
-                ? new RotationStep.Done("the next decision key is there")
-                : new RotationStep.Due("the next decision key, in " + shown(without), () -> {
+                ? new RotationStep.Done("the next decision key already exists")
+                : new RotationStep.Due("create the next decision key in " + shown(without), () -> {
                     NewCredentials credentials =
                             new NewCredentials(Authority.open(fleet.authority(), clock), NewCredentials.USUAL_LIFE);
                     without.forEach(part -> SecurityFolder.identityOf(part)
@@ -66,11 +65,11 @@ public record DecisionRotation(SecurityFolder fleet, InstantSource clock) implem
         if (all.isEmpty()) {
             return deciding().stream().anyMatch(part -> Files.exists(former(part)))
                     ? new RotationStep.Done("decisions are signed with the new key")
-                    : new RotationStep.OutOfOrder("there is no next decision key here: "
-                            + "`pgbaton security rotate decisions prepare` comes first");
+                    : new RotationStep.OutOfOrder("there is no next decision key on this host: "
+                            + "run `pgbaton security rotate decisions prepare` first");
         }
         return new RotationStep.Due(
-                "decisions are signed with the next key from now on, in " + shown(all), KeyRotation.writing(() -> {
+                "sign decisions with the next key in " + shown(all), KeyRotation.writing(() -> {
                     for (CredentialsFolder part : all) {
                         remember(part);
                         part.decisions().takeOver(part.nextDecisions());
@@ -84,7 +83,7 @@ public record DecisionRotation(SecurityFolder fleet, InstantSource clock) implem
         PemFile.write(former(part), before.contains(present) ? before : before + present);
     }
 
-    /// Whether [#use] was interrupted there: what it was to replace is still the one that signs.
+    /// Whether [#use] was interrupted, so that the key it was replacing is still the signing key.
     private static boolean isHalfUsed(CredentialsFolder part) {
         return Files.exists(former(part))
                 && serials(former(part)).containsAll(serials(part.decisions().certificate()));
@@ -95,15 +94,15 @@ public record DecisionRotation(SecurityFolder fleet, InstantSource clock) implem
         List<CredentialsFolder> half =
                 deciding().stream().filter(DecisionRotation::isHalfUsed).toList();
         if (!half.isEmpty()) {
-            return new RotationStep.OutOfOrder("the next decision key is not used yet in " + shown(half)
-                    + ": `pgbaton security rotate decisions use` ends what was interrupted");
+            return new RotationStep.OutOfOrder("the next decision key is not in use yet in " + shown(half)
+                    + ": run `pgbaton security rotate decisions use` to complete the interrupted step");
         }
         List<CredentialsFolder> all =
                 deciding().stream().filter(part -> !older(part).isEmpty()).toList();
         return all.isEmpty()
-                ? new RotationStep.Done("no older decision key counts")
+                ? new RotationStep.Done("all older decision keys are revoked")
                 : new RotationStep.Due(
-                        "the older decision keys count no more, and what they signed until now stands",
+                        "revoke the older decision keys; decisions that they have already signed remain valid",
                         KeyRotation.writing(() -> {
                             Authority authority = Authority.open(fleet.authority(), clock);
                             awaitTheNewKey(all);
@@ -115,8 +114,8 @@ public record DecisionRotation(SecurityFolder fleet, InstantSource clock) implem
                         }));
     }
 
-    /// What [#use] has replaced, and what renewals have: that counts until its end, and a thief may have had it for
-    /// months.
+    /// Returns the keys replaced by [#use] or by renewals. They are valid until they expire and may have been
+    /// stolen.
     private List<BigInteger> older(CredentialsFolder part) {
         List<BigInteger> older = new ArrayList<>(Files.exists(former(part)) ? serials(former(part)) : List.of());
         if (Files.isDirectory(fleet.authority().issued())) {
@@ -126,7 +125,7 @@ public record DecisionRotation(SecurityFolder fleet, InstantSource clock) implem
             Identity.of(present).stream()
                     .flatMap(own -> new IssuedCertificates(fleet.authority()).notRevoked(own).stream())
                     .filter(one -> FreshKeys.isForDecisions(one.getPublicKey()))
-                    // a later one is on its way here, by a renewal
+                    // a newer certificate belongs to a renewal in progress
                     .filter(one -> one.getNotBefore()
                             .toInstant()
                             .isBefore(present.getNotBefore().toInstant()))
@@ -145,7 +144,7 @@ public record DecisionRotation(SecurityFolder fleet, InstantSource clock) implem
                 .orElseThrow();
     }
 
-    /// Nothing that a service still signed with its old key may be lost.
+    /// Waits until the services have loaded the new key, so that no record signed with the old key is rejected.
     private static void awaitTheNewKey(List<CredentialsFolder> parts) {
         Instant now = Instant.now();
         Duration left = parts.stream()
@@ -173,7 +172,7 @@ public record DecisionRotation(SecurityFolder fleet, InstantSource clock) implem
     @Override
     public Optional<String> underWay() {
         if (deciding().stream().anyMatch(DecisionRotation::isHalfUsed)) {
-            return Optional.of("the change to the next key was interrupted; next: use");
+            return Optional.of("the switch to the next key was interrupted; next: use");
         }
         return deciding().stream().anyMatch(part -> Files.exists(former(part)))
                 ? Optional.of("decisions are signed with a new key; next: finish")

@@ -11,8 +11,8 @@ import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.Optional;
 
-/// Replaces the keys that those of all nodes' heartbeats are made from: first the new one is the second line of
-/// everybody's file, then the first, then the only one.
+/// Rotates the master keys from which the nodes' heartbeat keys are derived. In every key file, the new key is
+/// first the second entry, then the first, and finally the only one.
 public record HeartbeatRotation(SecurityFolder fleet, InstantSource clock) implements KeyRotation {
 
     private AuthorityFolder files() {
@@ -30,12 +30,12 @@ public record HeartbeatRotation(SecurityFolder fleet, InstantSource clock) imple
     @Override
     public RotationStep prepare() {
         if (isPrepared() && present().areSeveral()) {
-            return new RotationStep.Done("everybody learns the new key of heartbeats");
+            return new RotationStep.Done("the new heartbeat key exists and is being distributed to all components");
         }
         return present().areSeveral()
-                ? new RotationStep.OutOfOrder("the last change of the heartbeats' key is not finished: "
-                        + "`pgbaton security rotate heartbeats finish` comes first")
-                : new RotationStep.Due("a new key of heartbeats, which signs nothing yet", KeyRotation.writing(() -> {
+                ? new RotationStep.OutOfOrder("the previous heartbeat key rotation is not finished: "
+                        + "run `pgbaton security rotate heartbeats finish` first")
+                : new RotationStep.Due("create a new heartbeat key, which is not used for signing yet", KeyRotation.writing(() -> {
                     HeartbeatKeys next = HeartbeatKeys.create();
                     write(files().nextHeartbeatKeys(), next);
                     tell(present().before(next));
@@ -47,15 +47,15 @@ public record HeartbeatRotation(SecurityFolder fleet, InstantSource clock) imple
         if (!isPrepared() || !present().areSeveral()) {
             return present().areSeveral()
                     ? new RotationStep.Done("heartbeats are signed with the new key")
-                    : new RotationStep.OutOfOrder("there is no new key of heartbeats yet: "
-                            + "`pgbaton security rotate heartbeats prepare` comes first");
+                    : new RotationStep.OutOfOrder("there is no new heartbeat key yet: "
+                            + "run `pgbaton security rotate heartbeats prepare` first");
         }
         return KeyRotation.from(
                 KeyRotation.knownFrom(files().nextHeartbeatKeys()),
                 clock.instant(),
-                "heartbeats are signed with the new key within minutes",
+                "sign heartbeats with the new key; agents switch within minutes",
                 KeyRotation.writing(() -> {
-                    // the old ones are the first until then, and the last of them after an interruption
+                    // the old keys are normally first, but they are last after an interrupted attempt
                     HeartbeatKeys next = HeartbeatKeys.read(files().nextHeartbeatKeys());
                     tell(next.before(present().without(next)));
                     Files.delete(files().nextHeartbeatKeys());
@@ -65,16 +65,16 @@ public record HeartbeatRotation(SecurityFolder fleet, InstantSource clock) imple
     @Override
     public RotationStep finish() {
         if (isPrepared()) {
-            return new RotationStep.OutOfOrder("the new key of heartbeats is not used yet: "
-                    + "`pgbaton security rotate heartbeats use` comes first");
+            return new RotationStep.OutOfOrder("the new heartbeat key is not in use yet: "
+                    + "run `pgbaton security rotate heartbeats use` first");
         }
         return present().areSeveral()
                 ? KeyRotation.from(
                         KeyRotation.knownFrom(files().heartbeatKeys()),
                         clock.instant(),
-                        "the old key of heartbeats counts no more",
+                        "stop accepting the old heartbeat key",
                         KeyRotation.writing(() -> tell(present().first())))
-                : new RotationStep.Done("there is one key of heartbeats");
+                : new RotationStep.Done("only one heartbeat key is valid");
     }
 
     private void tell(HeartbeatKeys keys) throws IOException {
@@ -89,7 +89,7 @@ public record HeartbeatRotation(SecurityFolder fleet, InstantSource clock) imple
     @Override
     public Optional<String> underWay() {
         return isPrepared()
-                ? Optional.of("everybody learns the new key; next: use")
-                : present().areSeveral() ? Optional.of("the new key signs; next: finish") : Optional.empty();
+                ? Optional.of("the new key is being distributed; next: use")
+                : present().areSeveral() ? Optional.of("heartbeats are signed with the new key; next: finish") : Optional.empty();
     }
 }

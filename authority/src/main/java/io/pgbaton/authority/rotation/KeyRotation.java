@@ -9,25 +9,25 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
-/// The three steps in which a key is replaced. Each may be asked for again.
+/// The three steps of a key rotation. Each step is idempotent.
 public interface KeyRotation {
 
-    /// Twice as long as it takes a part to ask again.
+    /// Twice the interval at which components poll for changes.
     Duration SPREAD = RenewalSchedule.LOOK_EVERY.multipliedBy(2);
 
-    /// Makes the new key, and has everybody learn it.
+    /// Creates the new key and distributes it.
     RotationStep prepare();
 
-    /// The new key is used, and the old one goes on to count.
+    /// Starts using the new key. The old key remains valid.
     RotationStep use();
 
-    /// The old key counts no more.
+    /// Invalidates the old key.
     RotationStep finish();
 
-    /// Where it stands, for a person; empty when nothing is under way.
+    /// Describes the state of the rotation, or returns empty if none is in progress.
     Optional<String> underWay();
 
-    /// When everybody knows what `file` has said since it was written.
+    /// Returns the time by which all components have received the last change to `file`.
     static Instant knownFrom(Path file) {
         return writtenAt(file).plus(SPREAD);
     }
@@ -36,18 +36,17 @@ public interface KeyRotation {
         try {
             return Files.getLastModifiedTime(file).toInstant();
         } catch (IOException e) {
-            throw new CredentialsProblem(file + " cannot be read: " + e.getMessage());
+            throw new CredentialsProblem("failed to read " + file + ": " + e.getMessage());
         }
     }
 
-    /// `deed` is due from `when` on.
+    /// Returns a step that may run at `when` or later.
     static RotationStep from(Instant when, Instant now, String says, Runnable deed) {
         return now.isBefore(when)
-                ? new RotationStep.TooEarly("parts ask every few minutes what is new: do this after " + when, deed)
+                ? new RotationStep.TooEarly("components poll for new keys every few minutes: run this step after " + when, deed)
                 : new RotationStep.Due(says, deed);
     }
 
-    /// A piece of work with files.
     interface Writing {
         void run() throws IOException;
     }
@@ -57,7 +56,7 @@ public interface KeyRotation {
             try {
                 work.run();
             } catch (IOException e) {
-                throw new CredentialsProblem("the key was not replaced, do the step again: " + e);
+                throw new CredentialsProblem("failed to rotate the key; repeat this step: " + e);
             }
         };
     }

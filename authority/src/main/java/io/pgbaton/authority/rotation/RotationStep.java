@@ -1,19 +1,19 @@
 package io.pgbaton.authority.rotation;
 
-/// A step in replacing a key, looked at and not yet done.
+/// A key rotation step that has been evaluated but not executed.
 public sealed interface RotationStep {
 
-    /// What it does, or why there is nothing to do.
+    /// Describes what the step does, or why it cannot or need not run.
     String says();
 
-    /// `deed` does it. One that was interrupted is done again.
+    /// The step can run. Running `action` again completes an interrupted attempt.
     record Due(String says, Runnable deed) implements RotationStep {}
 
     record Done(String says) implements RotationStep {}
 
-    /// `says` when it may be done. Who knows that nobody needs the old key any more need not wait.
+    /// `message` gives the earliest safe time. An operator who knows that the old key is unused can run it anyway.
     record TooEarly(String says, Runnable deed) implements RotationStep {}
 
-    /// Another step comes first.
+    /// Another step must run first.
     record OutOfOrder(String says) implements RotationStep {}
 }

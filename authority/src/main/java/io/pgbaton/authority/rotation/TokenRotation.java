@@ -17,15 +17,15 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 
-/// Replaces the key that login tokens are signed with. A token brings its key's certificate along, so nobody
-/// has to learn it.
+/// Rotates the key that signs login tokens. Each token carries its signing certificate, so the key needs no
+/// distribution.
 public record TokenRotation(SecurityFolder fleet, InstantSource clock) implements KeyRotation {
 
     private TokenIssuer issuer() {
         return new TokenIssuer(Authority.open(fleet.authority(), clock));
     }
 
-    /// Certificates of token keys that are used no more, and still count.
+    /// Returns the serial numbers of token keys that are out of use but still valid.
     private List<BigInteger> former() {
         if (!Files.exists(fleet.authority().tokenCertificate())) {
             return List.of();
@@ -40,7 +40,8 @@ public record TokenRotation(SecurityFolder fleet, InstantSource clock) implement
                         .toList();
     }
 
-    /// Keys are also replaced without being asked to, when tokens would outlive them. That ends no theft.
+    /// Whether a rotation created the current key. A key is also replaced automatically when a token would outlive
+    /// it, but that is no response to a compromise.
     private boolean isReplaced() {
         Path made = fleet.authority().tokenRotation();
         try {
@@ -51,13 +52,13 @@ public record TokenRotation(SecurityFolder fleet, InstantSource clock) implement
                                             .getFirst()
                                             .getSerialNumber()));
         } catch (IOException e) {
-            throw new CredentialsProblem(made + " cannot be read: " + e.getMessage());
+            throw new CredentialsProblem("failed to read " + made + ": " + e.getMessage());
         }
     }
 
     @Override
     public RotationStep prepare() {
-        return new RotationStep.Done("nothing to prepare: a token brings along what is needed to check it");
+        return new RotationStep.Done("nothing to prepare: each token carries the certificate needed to verify it");
     }
 
     @Override
@@ -65,7 +66,7 @@ public record TokenRotation(SecurityFolder fleet, InstantSource clock) implement
         return isReplaced() && !former().isEmpty()
                 ? new RotationStep.Done("new tokens are signed with a new key")
                 : new RotationStep.Due(
-                        "new tokens are signed with a new key; those that are out go on to count",
+                        "sign new tokens with a new key; existing tokens remain valid",
                         KeyRotation.writing(() -> {
                             String made = IssuedCertificates.hex(issuer().replaceKey());
                             PrivateFile.write(
@@ -77,23 +78,23 @@ public record TokenRotation(SecurityFolder fleet, InstantSource clock) implement
     public RotationStep finish() {
         List<BigInteger> former = former();
         if (former.isEmpty()) {
-            return new RotationStep.Done("no older token key counts");
+            return new RotationStep.Done("all older token keys are revoked");
         }
         return Files.exists(fleet.authority().tokenRotation())
                 ? new RotationStep.Due(
-                        "all tokens that were made with an older key count no more", KeyRotation.writing(() -> {
+                        "revoke all tokens signed with an older key", KeyRotation.writing(() -> {
                             Authority.open(fleet.authority(), clock).revoke(former);
                             Files.delete(fleet.authority().tokenRotation());
                             fleet.tellParts();
                         }))
-                : new RotationStep.OutOfOrder("the key of tokens was not replaced yet: "
-                        + "`pgbaton security rotate tokens use` comes first");
+                : new RotationStep.OutOfOrder("the token key has not been replaced yet: "
+                        + "run `pgbaton security rotate tokens use` first");
     }
 
     @Override
     public Optional<String> underWay() {
         return Files.exists(fleet.authority().tokenRotation()) && !former().isEmpty()
-                ? Optional.of("a new key signs tokens; next: finish")
+                ? Optional.of("tokens are signed with a new key; next: finish")
                 : Optional.empty();
     }
 }

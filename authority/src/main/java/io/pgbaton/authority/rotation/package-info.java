@@ -1,5 +1,4 @@
-/// How each key of a fleet is replaced while everything runs: first everybody learns the new one, then it is
-/// used, then the old one is forgotten.
+/// Key rotation without downtime: distribute the new key, start using it, then invalidate the old one.
 @NullMarked
 package io.pgbaton.authority.rotation;
 

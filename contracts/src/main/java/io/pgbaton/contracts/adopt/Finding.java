@@ -2,9 +2,9 @@ package io.pgbaton.contracts.adopt;
 
 import org.jspecify.annotations.Nullable;
 
-/// One thing that was looked at before a node is taken over from repmgr. `what` names it (a setting, a right), `value`
-/// is how it was found, without secrets. `change` is the line or SQL that mends it, null when there is nothing to
-/// mend; `restart` says that PostgreSQL has to be restarted for it.
+/// The result of one check before a node is migrated from repmgr. `what` names the checked item, such as a setting
+/// or a privilege, and `value` is its current value without secrets. `change` is the configuration line or SQL that
+/// fixes it, or null if no fix is needed. `restart` is true if the fix requires a PostgreSQL restart.
 public record Finding(
         Level level,
         String what,
@@ -13,13 +13,13 @@ public record Finding(
         @Nullable String change,
         boolean restart) {
 
-    /// How much it matters.
+    /// How important the finding is.
     public enum Level {
-        /// The node cannot be taken over before this is mended.
+        /// Must be fixed before the node can be adopted.
         MUST,
-        /// It can, with less than could be had.
+        /// The node can be adopted, but a fix is recommended.
         SHOULD,
-        /// Nothing to do; it is said because whoever comes from repmgr wonders.
+        /// No action is needed. Reported because repmgr users are likely to ask about it.
         FINE
     }
 
@@ -27,7 +27,7 @@ public record Finding(
         return new Finding(Level.FINE, what, value, why, null, false);
     }
 
-    /// Not in force before PostgreSQL is restarted.
+    /// Returns a copy whose fix requires a PostgreSQL restart.
     public Finding afterRestart() {
         return new Finding(level, what, value, why, change, true);
     }

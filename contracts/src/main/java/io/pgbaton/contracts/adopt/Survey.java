@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// One node of a cluster that repmgr manages, as seen from that node's host: all that repmgr has registered, what has
-/// to be mended, and what becomes of its settings.
+/// A repmgr-managed cluster as seen from one node: the registered nodes, the problems to fix, and the translation
+/// of the node's settings.
 public record Survey(NodeId node, List<Registered> nodes, List<Finding> findings, Translation settings) {
 
     public Survey {
@@ -14,14 +14,14 @@ public record Survey(NodeId node, List<Registered> nodes, List<Finding> findings
         findings = findings == null ? List.of() : List.copyOf(findings);
     }
 
-    /// What a node is registered as, or turned out to be.
+    /// A node's registered or actual role.
     public enum Kind {
         PRIMARY,
         STANDBY,
         WITNESS
     }
 
-    /// A row of `repmgr.nodes`, and the server that its `conninfo` leads to: null when it could not be asked.
+    /// A row of `repmgr.nodes`. `found` describes the server at its `conninfo`, and is null if that is unreachable.
     public record Registered(
             NodeId id,
             String name,
@@ -36,17 +36,18 @@ public record Survey(NodeId node, List<Registered> nodes, List<Finding> findings
         }
     }
 
-    /// The server and what runs beside it. `startedAt` is when its postmaster was started, as PostgreSQL writes it.
+    /// The actual state of a server and its repmgrd. `startedAt` is the postmaster start time in PostgreSQL's
+    /// format.
     public record Found(Kind as, String startedAt, Daemon repmgrd) {}
 
-    /// The repmgrd of a node: `pid` is null while none runs.
+    /// The repmgrd of a node. `pid` is null if it is not running.
     public record Daemon(@Nullable Integer pid, boolean paused) {
 
         public boolean runs() {
             return pid != null;
         }
 
-        /// It may promote or repoint its server at any moment.
+        /// Whether this repmgrd can promote its server or change its upstream at any moment.
         public boolean acts() {
             return runs() && !paused;
         }
@@ -57,7 +58,7 @@ public record Survey(NodeId node, List<Registered> nodes, List<Finding> findings
         }
     }
 
-    /// What agent.conf gets from repmgr.conf, and which of its settings end here, with the reason.
+    /// The repmgr.conf settings that are carried over to agent.conf, and those that are dropped.
     public record Translation(List<Setting> taken, List<Setting> dropped) {
 
         public Translation {
@@ -66,15 +67,15 @@ public record Survey(NodeId node, List<Registered> nodes, List<Finding> findings
         }
     }
 
-    /// One setting; `note` says where it comes from or why it ends. The value is empty where it is no matter.
+    /// A setting. `note` gives its origin or the reason for dropping it. `value` is empty if it is irrelevant.
     public record Setting(String name, String value, String note) {}
 
-    /// This node's own row; empty when it is not registered.
+    /// Returns this node's row, or empty if the node is not registered.
     public Optional<Registered> self() {
         return nodes.stream().filter(one -> one.id().equals(node)).findFirst();
     }
 
-    /// The one server that is the primary, registered so and found so.
+    /// Returns the primary if exactly one node is both registered and running as a primary.
     public Optional<Registered> primary() {
         List<Registered> all = nodes.stream()
                 .filter(one -> one.active() && one.type() == Kind.PRIMARY)
@@ -83,14 +84,14 @@ public record Survey(NodeId node, List<Registered> nodes, List<Finding> findings
         return all.size() == 1 ? Optional.of(all.getFirst()) : Optional.empty();
     }
 
-    /// The nodes whose repmgrd runs, paused or not.
+    /// Returns the nodes whose repmgrd is running, even if paused.
     public List<Registered> withDaemon() {
         return nodes.stream()
                 .filter(one -> one.found() != null && one.found().repmgrd().runs())
                 .toList();
     }
 
-    /// What has to be mended before the node can be taken over.
+    /// Returns the findings that block adoption.
     public List<Finding> mustBeMended() {
         return findings.stream()
                 .filter(finding -> finding.level() == Finding.Level.MUST)

@@ -3,18 +3,18 @@ package io.pgbaton.contracts.conf;
 import io.pgbaton.contracts.text.ByteOrderMark;
 import java.util.Locale;
 
-/// One line in repmgr.conf's syntax, `name = 'value'`: the equals sign may lack, a value with blanks stands in single
-/// quotes, a quote inside is written twice, and `#` begins a comment.
+/// A line in repmgr.conf syntax, `name = 'value'`. The equals sign is optional, a value with spaces is
+/// single-quoted, a quote inside a value is doubled, and `#` starts a comment.
 public sealed interface ConfLine {
 
-    /// `name` in lower case.
+    /// A setting. `name` is in lower case.
     record Setting(String name, String value) implements ConfLine {}
 
-    /// Nothing, or a comment.
+    /// An empty line or a comment.
     record Blank() implements ConfLine {}
 
-    /// `why` names the setting, and can follow the line's place. It shows nothing of the line: that may be the end of a
-    /// password with a quote in it.
+    /// A syntax error. `why` names the setting and can follow the file name and line number. It never quotes the
+    /// line, which could contain part of a password.
     record Wrong(String why) implements ConfLine {}
 
     static ConfLine parse(String line) {
@@ -27,7 +27,7 @@ public sealed interface ConfLine {
             end++;
         }
         if (end == 0) {
-            return new Wrong("this line is not of the form name = 'value'");
+            return new Wrong("invalid syntax: expected name = 'value'");
         }
         String name = text.substring(0, end).toLowerCase(Locale.ROOT);
         String rest = text.substring(end).strip();
@@ -35,7 +35,7 @@ public sealed interface ConfLine {
         return value.startsWith("'") ? quoted(name, value) : new Setting(name, beforeComment(value));
     }
 
-    /// The names that are Kafka's own have dots.
+    /// Dots are allowed because Kafka's setting names contain them.
     private static boolean isOfName(char c) {
         return Character.isLetterOrDigit(c) || c == '_' || c == '.';
     }
@@ -54,8 +54,7 @@ public sealed interface ConfLine {
                 String behind = text.substring(i + 1).strip();
                 return behind.isEmpty() || behind.startsWith("#")
                         ? new Setting(name, value.toString())
-                        : new Wrong(name + ": something follows the closing quote; a quote inside the value is"
-                                + " written twice");
+                        : new Wrong(name + ": unexpected text after the closing quote; write a quote inside a value as ''");
             }
             value.append(text.charAt(i));
             i += twice ? 1 : 0;
@@ -63,7 +62,7 @@ public sealed interface ConfLine {
         return new Wrong(name + ": the closing quote is missing");
     }
 
-    /// For a message.
+    /// Truncates text for use in a message.
     public static String shortened(String text) {
         return text.length() <= 80 ? text : text.substring(0, 80) + "...";
     }

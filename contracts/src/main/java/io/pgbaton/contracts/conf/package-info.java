@@ -1,5 +1,4 @@
-/// repmgr.conf's syntax, in which an agent's configuration is written: the agent reads it, and so does the command
-/// line.
+/// The repmgr.conf syntax used by the agent's configuration file, which both the agent and the CLI read.
 @NullMarked
 package io.pgbaton.contracts.conf;
 

@@ -11,8 +11,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/// What binds the decisions about one cluster beyond its phase. It stands in the view, so that it outlives every
-/// restart and is the same for every reader of the decision log.
+/// The state, other than the phase, that constrains decisions about a cluster. It is stored in the view, so it
+/// survives restarts and is the same for every consumer of the decision log.
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record ClusterPolicy(
         @Nullable Pause pause,
@@ -42,7 +42,7 @@ public record ClusterPolicy(
         this(pause, synchronous, lastFailover, null);
     }
 
-    /// While it lasts nothing automatic is begun. `until` is null for "until somebody resumes".
+    /// A pause of all automatic actions. A null `until` means that it lasts until an operator resumes.
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
     public record Pause(
             String by,
@@ -55,9 +55,9 @@ public record ClusterPolicy(
         }
     }
 
-    /// Synchronous replication as the service wants it: a commit waits for `required` of `standbys`. The primary's
-    /// `synchronous_standby_names` follows the view, never the other way round (rule F5). No standbys: commits wait
-    /// for nobody.
+    /// The desired synchronous replication: a commit waits for `required` of `standbys`. The primary's
+    /// `synchronous_standby_names` follows the view, never the reverse (rule F5). Without standbys, commits do not
+    /// wait.
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
     public record Synchronous(int required, List<NodeId> standbys) {
 
@@ -65,11 +65,11 @@ public record ClusterPolicy(
             standbys = standbys == null ? List.of() : List.copyOf(standbys);
             if (required < 0 || required > standbys.size()) {
                 throw new IllegalArgumentException(
-                        required + " of " + standbys.size() + " standbys cannot confirm a commit");
+                        "cannot require " + required + " of " + standbys.size() + " standbys to acknowledge a commit");
             }
         }
 
-        /// Of so many standbys at least one has every acknowledged commit, whichever they are.
+        /// Returns the smallest number of standbys that is certain to include one with every acknowledged commit.
         public int quorum() {
             return required == 0 ? 0 : standbys.size() - required + 1;
         }
@@ -78,7 +78,7 @@ public record ClusterPolicy(
             return standbys.contains(node);
         }
 
-        /// Whether these promises prove that one of them has every acknowledged commit.
+        /// Whether at least one of the nodes that promised is certain to have every acknowledged commit.
         public boolean isCoveredBy(Set<NodeId> promised) {
             Set<NodeId> counted = new TreeSet<>(promised);
             counted.retainAll(standbys);
@@ -86,7 +86,7 @@ public record ClusterPolicy(
         }
     }
 
-    /// The last failover nobody asked for, and whether a person has taken note of it.
+    /// The last automatic failover, and whether an operator has acknowledged it.
     public record LastFailover(Instant at, Term term, boolean acknowledged) {}
 
     /// How the primary may extend its lease without Kafka (rules L8, L9). A primary uses only what the view allows, so

@@ -17,10 +17,9 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// The failover service's stored picture of one cluster. `version` grows by one with each change; `primary` is null
-/// until one is registered; `systemId` is that of the registered primary. A view without a `policy` has
-/// [ClusterPolicy#NONE]. `traceparent` ([Traceparent]) is the trace of the change of primary that is under way, or else
-/// of the last one; null in a view of an earlier version.
+/// The failover service's stored state of one cluster. `version` increases by one with each change. A null `policy`
+/// means [ClusterPolicy#NONE]. `traceparent` ([Traceparent]) is the trace of the current or most recent primary
+/// change; it is null in views written by older versions.
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record ClusterView(
         ClusterId cluster,
@@ -57,10 +56,11 @@ public record ClusterView(
         return policy == null ? ClusterPolicy.NONE : policy;
     }
 
-    /// Who is primary, under which term. `timeline` is the one it opened, once it said so. `opened` says of the
-    /// timelines of this cluster's history which term opened them, oldest first (rule R4): a number alone does not
-    /// tell one timeline from another. `before` is who was primary last, as long as this reign has not been seen to
-    /// begin: candidates may fail one after the other.
+    /// The primary and its term. `primary` is null until one is registered, and `systemId` is that of the
+    /// registered primary. `timeline` is the timeline that the primary created, once it has reported it. `opened`
+    /// records which term created each timeline, oldest first (rule R4), because timeline numbers are not unique.
+    /// `before` is the previous primary, kept until this one is seen running, because several candidates can fail
+    /// in a row.
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
     public record Reign(
             Term term,
@@ -72,7 +72,7 @@ public record ClusterView(
 
         public static final Reign NONE = new Reign(Term.NONE, null, null, null);
 
-        /// A log that still lacks so many failovers is not rewound anyway.
+        /// A node that missed more failovers than this would not be rewound anyway.
         public static final int MOST_OPENED = 64;
 
         @JsonCreator
@@ -85,8 +85,8 @@ public record ClusterView(
             this(term, primary, systemId, timeline, List.of(), null);
         }
 
-        /// Who has all that was written so far, once fenced: this reign's primary if it was seen to begin, else the one
-        /// before it. Empty before the first.
+        /// Returns the node that, once fenced, has all WAL written so far: this primary if it was seen running,
+        /// otherwise the previous one. Empty before the first primary.
         public Optional<Held> held() {
             return timeline == null || primary == null
                     ? Optional.ofNullable(before)
@@ -94,14 +94,15 @@ public record ClusterView(
         }
     }
 
-    /// A node that was primary, and the last term it was seen to be.
+    /// A former or current primary, and the last term in which it was seen as primary.
     public record Held(NodeId node, Term term) {}
 
-    /// A timeline and the term under which a promotion opened it.
+    /// A timeline and the term whose promotion created it.
     public record Opened(Timeline timeline, Term term) {}
 
-    /// A registered node. `electable` nodes have reported under the view's term (rule M2) and may be promoted;
-    /// `upstream` is whom it is to stream from, null for the primary and for a node that is not to stream.
+    /// A registered node. An `electable` node has reported in the view's term (rule M2) and may be promoted.
+    /// `upstream` is the node that it should stream from; it is null for the primary and for nodes that should not
+    /// stream.
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
     public record Member(
             NodeId node,
@@ -134,8 +135,9 @@ public record ClusterView(
         return Optional.empty();
     }
 
-    /// Whether the run `boot` of an agent speaks for `node` (rule D2): no other installation is in force for it.
-    /// One that names none is of before that rule: an upgrade that was taken back must not silence its node.
+    /// Whether reports from the agent incarnation `boot` are accepted for `node` (rule D2), which requires that no
+    /// other installation is registered for it. A `boot` without an installation comes from an older agent and is
+    /// accepted, so that rolling back an upgrade does not exclude the node.
     public boolean admits(NodeId node, String boot) {
         String inForce =
                 member(node).map(Member::profile).map(NodeProfile::installation).orElse(null);
@@ -147,8 +149,7 @@ public record ClusterView(
                         .isEmpty();
     }
 
-    /// What its nodes have between them; where they disagree, the primary's count, and before those what was set by
-    /// command.
+    /// Returns the merged labels of all nodes. Labels set by command take precedence, followed by the primary's.
     public Map<String, String> labels() {
         List<Map<String, String>> ofNodes = new ArrayList<>();
         members.forEach(member -> {
@@ -171,7 +172,7 @@ public record ClusterView(
                 .toList();
     }
 
-    /// This node's name, or `node 3` for one that is not registered.
+    /// Returns the node's name, or a name such as `node 3` if it is not registered.
     public String nameOf(NodeId node) {
         return member(node).map(member -> member.profile().name()).orElse("node " + node);
     }

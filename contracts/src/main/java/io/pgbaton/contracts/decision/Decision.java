@@ -14,13 +14,13 @@ import io.pgbaton.contracts.request.CloneOptions;
 import io.pgbaton.contracts.request.ServiceAction;
 import org.jspecify.annotations.Nullable;
 
-/// A record of the decision log, `pgbaton.decisions`: what the failover service wants done, and who claims to be
-/// primary, in the order that decides.
+/// A record in the decision log, `pgbaton.decisions`: a view, a command of the failover service, or a primary's
+/// claim. The order of the log is authoritative.
 ///
-/// Each but a [Claim] names in `basedOn` the version of the view it is based on. A [ViewChanged] is in force when
-/// `basedOn` is the version in force before it (zero: none) and carries version `basedOn + 1`; a command is in force
-/// when its `basedOn` is the version in force. Everybody ignores the others alike: the first in log order wins (rule
-/// O4).
+/// Every record except a [Claim] gives in `basedOn` the view version that it is based on. A [ViewChanged] is valid
+/// if `basedOn` is the current version (zero if there is none) and its own version is `basedOn + 1`. A command is
+/// valid if `basedOn` is the current version. All consumers ignore other records, so the first record in log order
+/// wins (rule O4).
 @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "type")
 @JsonSubTypes({
     @JsonSubTypes.Type(value = Decision.ViewChanged.class, name = "view"),
@@ -44,7 +44,7 @@ public sealed interface Decision {
 
     Term term();
 
-    /// A new version of the view, and why.
+    /// A new version of the view, with the reason for the change.
     record ViewChanged(ClusterView view, long basedOn, Reason reason, String explanation) implements Decision {
         @Override
         public ClusterId cluster() {
@@ -57,16 +57,18 @@ public sealed interface Decision {
         }
     }
 
-    /// Opens the election of `term` (rule F4): every server node but a primary that is still writable promises
-    /// it, stops receiving and answers with a [FreezeAnswer]. `released` means the old primary's lease is given
-    /// back, so nobody need wait for having heard it lately (rule F3).
+    /// Starts the election of `term` (rule F4). Every server node, except a primary that is still writable,
+    /// promises the term, stops receiving WAL and responds with a [FreezeAnswer]. `released` means that the old
+    /// primary released its lease, so a node need not wait even if it was recently in contact with it (rule F3).
     record Freeze(ClusterId cluster, long basedOn, Term term, boolean released) implements Decision {}
 
-    /// `node` begins, or begins again, the bus route of its lease of `term` (rule L1c). The only record of this
-    /// log that an agent writes. It is good when everything before it still says that `node` is primary under
-    /// `term` and no election is open; `nonce` is new with each claim, so that an agent knows its own. `basedOn`
-    /// is the version the agent has adopted and decides nothing. Counts as a heartbeat for whoever reads it.
-    /// `position` is the end of the primary's WAL (rule F5b), null before its server is writable.
+    /// Starts or restarts the Kafka route of `node`'s lease for `term` (rule L1c). This is the only record in the
+    /// decision log that an agent writes. It is valid if the preceding records show `node` as primary in `term` and
+    /// no open election. Consumers also treat it as a heartbeat.
+    ///
+    /// `nonce` is unique, so that an agent recognizes its own claim. `basedOn` is the version that the agent has
+    /// adopted and is informational. `position` is the end of the primary's WAL (rule F5b), null until the server
+    /// is writable.
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
     record Claim(
             ClusterId cluster,
@@ -84,12 +86,12 @@ public sealed interface Decision {
         }
     }
 
-    /// One step for one node.
+    /// A command for one node.
     sealed interface NodeCommand extends Decision {
         NodeId node();
     }
 
-    /// Become primary under `term` (rule F7). With `tail`, first fetch what the old primary's disk still holds.
+    /// Promotes the node in `term` (rule F7). With `tail`, the node first fetches the WAL left on the old primary.
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
     record Promote(
             ClusterId cluster,
@@ -98,19 +100,19 @@ public sealed interface Decision {
             NodeId node,
             @Nullable Tail tail) implements NodeCommand {}
 
-    /// The end of the old primary's log, served by its agent at `url`, for at most `timeoutMillis` (rule F5a).
-    /// Whoever cannot fetch a `required` one to its end gives the term up, so that the old primary can be chosen
-    /// again.
+    /// The remaining WAL of the old primary, fetched from its agent at `url` for at most `timeoutMillis` (rule
+    /// F5a). A candidate that cannot fetch a `required` tail completely gives up the term, so that the old primary
+    /// can be selected again.
     record Tail(NodeId from, String url, long timeoutMillis, boolean required) {}
 
-    /// Stream from `upstream` (rule F8): a reload, no restart.
+    /// Makes the node stream from `upstream` (rule F8). This needs a reload, but no restart.
     record Follow(ClusterId cluster, long basedOn, Term term, NodeId node, NodeId upstream) implements NodeCommand {}
 
-    /// Come back as a standby of `upstream`, rewinding when the timelines have diverged; `cloneAllowed` allows a
-    /// new base backup when rewinding is impossible (rule R2).
+    /// Rejoins the node as a standby of `upstream`, with a rewind if the timelines have diverged. `cloneAllowed`
+    /// permits a new base backup if a rewind is impossible (rule R2).
     record Rejoin(ClusterId cluster, long basedOn, Term term, NodeId node, Returning how) implements NodeCommand {}
 
-    /// `request` is the operator's that it comes from, null where nobody asked.
+    /// How a node rejoins. `request` is the operator request, or null for an automatic rejoin.
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
     record Returning(
             NodeId upstream, boolean cloneAllowed, @Nullable RequestId request) {
@@ -120,12 +122,12 @@ public sealed interface Decision {
         }
     }
 
-    /// Stop the server cleanly and never write again under `term` or below (rule L4). The answer is a heartbeat
-    /// with `fenced` at or above `term`.
+    /// Stops the server cleanly and forbids writes in `term` or any earlier term (rule L4). The agent confirms with
+    /// a heartbeat whose `fenced` is at least `term`.
     record Fence(ClusterId cluster, long basedOn, Term term, NodeId node) implements NodeCommand {}
 
-    /// Fill an empty data directory with a copy of `upstream` and follow it. `request` tells one from the next,
-    /// so that an agent fills a directory that is emptied later only when it is asked again.
+    /// Clones `upstream` into an empty data directory and follows it. `request` distinguishes clone commands, so
+    /// that a directory that is emptied later is not cloned again without a new request.
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
     record Clone(
             ClusterId cluster,
@@ -145,14 +147,14 @@ public sealed interface Decision {
         }
     }
 
-    /// Start the server, as a standby.
+    /// Starts the server as a standby.
     record Start(ClusterId cluster, long basedOn, Term term, NodeId node) implements NodeCommand {}
 
-    /// Stop a standby and leave it stopped until a [Start].
+    /// Stops a standby and keeps it stopped until a [Start].
     record Stop(ClusterId cluster, long basedOn, Term term, NodeId node) implements NodeCommand {}
 
-    /// Do `action` once: restart, reload or checkpoint. It is done by the run of the agent that reads it as it
-    /// comes, and by no later one; `request` tells one from the next.
+    /// Performs a restart, reload or checkpoint once. Only an agent that is running when the command is written
+    /// executes it; an agent started later does not. `request` distinguishes commands.
     record Serve(ClusterId cluster, long basedOn, Term term, NodeId node, Service service) implements NodeCommand {}
 
     record Service(ServiceAction action, RequestId request) {}

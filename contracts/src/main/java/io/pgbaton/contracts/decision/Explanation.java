@@ -11,14 +11,14 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Why a decision about a cluster fell as it did: what was known, from whom and how old, who could have been chosen
-/// and why not, and how long each phase took. It travels as JSON in the data of a `decision_explained` event, under
+/// The explanation of a decision: the evidence with its source and age, the candidates and why each was or was not
+/// selected, and the duration of each phase. It is sent as JSON in the data of a `decision_explained` event, under
 /// [#IN_EVENT].
 ///
-/// `phases` are milliseconds from the last moment at which clients are known to have been able to write:
-/// `detected`, `frozen`, `answered`, `decided`, `promoted`. They are absent if the service did not observe it.
-/// `answers` are the promises an election got, in the order they were read, and `waitedFor` says in words whose was
-/// waited for last and what that one took its time for; null when there was no election, or nobody knows.
+/// `phases` are milliseconds since clients were last known to be able to write: `detected`, `frozen`, `answered`,
+/// `decided` and `promoted`. They are absent if the service did not observe that moment. `answers` are the promises
+/// of the election in the order received. `waitedFor` describes the last promise that was awaited and what delayed
+/// it; it is null if there was no election or this is unknown.
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record Explanation(
         Instant at,
@@ -31,7 +31,7 @@ public record Explanation(
 
     public static final String IN_EVENT = "explanation";
 
-    /// A cluster has a handful of nodes; more than this do not belong into one record on the bus.
+    /// The maximum length of each list, which bounds the size of the Kafka record.
     public static final int MOST = 32;
 
     @JsonCreator
@@ -43,7 +43,7 @@ public record Explanation(
         answers = answers == null ? List.of() : answers.stream().limit(MOST).toList();
     }
 
-    /// Of a decision that waited for no answers.
+    /// Creates the explanation of a decision that needed no election.
     public Explanation(
             Instant at,
             Decided decided,
@@ -56,18 +56,19 @@ public record Explanation(
     public enum Kind {
         FAILOVER,
         SWITCHOVER,
-        /// The same primary stays, under a new term.
+        /// The same node remains primary in a new term.
         REAFFIRMED,
-        /// The primary is lost, and nothing is done about it.
+        /// The primary is unavailable and failover is blocked.
         REFUSED,
         HALTED
     }
 
-    /// `cause` is why a decision was due, `reason` why it fell so; `summary` is a sentence.
+    /// The decision. `cause` is what triggered it, `reason` is why it had this result, and `summary` is one
+    /// sentence.
     public record Decided(Kind kind, Reason cause, Reason reason, Change change, String summary) {}
 
-    /// From whom to whom, under which term, and what the new one lacked of what the old one is known to have
-    /// written; null where there is none or nobody knows.
+    /// The old and new primary, the term, and the bytes of the old primary's known WAL that the new one lacks. A
+    /// value is null if it is unknown or does not apply.
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
     public record Change(
             Term term,
@@ -75,7 +76,7 @@ public record Explanation(
             @Nullable NodeId chosen,
             @Nullable Long gapBytes) {}
 
-    /// What one observer said, and how old its word was when the decision fell; null when it never spoke.
+    /// One node's last report, and its age at the time of the decision. The age is null if the node never reported.
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
     public record Observation(
             NodeId observer,
@@ -83,18 +84,19 @@ public record Explanation(
             String says,
             @Nullable Long ageMillis) {}
 
-    /// A node that was looked at, best first: `why` it was chosen, or why not. `end` is null when it did not
-    /// answer.
+    /// An evaluated candidate; the best is listed first. `why` explains why it was or was not selected. `end` is
+    /// null if the node did not respond.
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
     public record Weighed(
             NodeId node, String name, @Nullable Lsn end, boolean chosen, String why) {}
 
-    /// A promise: `readMillis` counts from the same moment as the phases. `steps` are the milliseconds its agent took
-    /// for each [FreezeAnswer.Step], and those of [#BUS]; empty when the agent is too old to say.
+    /// A promise. `readMillis` has the same origin as the phases. `steps` are the milliseconds spent in each
+    /// [FreezeAnswer.Step] and in [#BUS]; older agents do not report them.
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
     public record Answer(NodeId node, String name, long readMillis, Map<String, Long> steps) {
 
-        /// What no agent can measure: the order and the answer on the bus, and what the agent had to finish first.
+        /// The time that the agent cannot measure: transit through Kafka in both directions, and queuing in the
+        /// agent.
         public static final String BUS = "bus";
 
         public Answer {

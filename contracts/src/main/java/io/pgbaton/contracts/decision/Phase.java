@@ -9,8 +9,8 @@ import io.pgbaton.contracts.id.RequestId;
 import io.pgbaton.contracts.id.Term;
 import org.jspecify.annotations.Nullable;
 
-/// Where a cluster is between two primaries. It is part of the view, so that any instance of the failover service
-/// can finish what another began (rule O2).
+/// A cluster's progress in a primary change. The phase is stored in the view, so that any failover service instance
+/// can finish what another started (rule O2).
 @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "in")
 @JsonSubTypes({
     @JsonSubTypes.Type(value = Phase.Unregistered.class, name = "unregistered"),
@@ -26,13 +26,13 @@ public sealed interface Phase {
     /// No primary has been registered yet.
     record Unregistered() implements Phase {}
 
-    /// One primary, nothing under way.
+    /// The cluster has a primary and no change is in progress.
     record Steady() implements Phase {}
 
-    /// A switchover has asked the primary to stop cleanly.
+    /// A switchover is waiting for the primary to shut down cleanly.
     record Stopping(Switchover switchover) implements Phase {}
 
-    /// The election of `next` is open (rule F4): standbys promise it and answer with their positions.
+    /// The election of term `next` is open (rule F4): standbys promise the term and report their WAL positions.
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
     record Freezing(
             Term next,
@@ -40,15 +40,15 @@ public sealed interface Phase {
             boolean released,
             @Nullable Switchover switchover) implements Phase {}
 
-    /// The view's primary is the candidate, and has been told; `former` is the primary before it.
+    /// The view's primary is the candidate and has been sent the promote command. `former` is the previous primary.
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
     record Promoting(
             @Nullable NodeId former, Reason cause, @Nullable Switchover switchover) implements Phase {}
 
-    /// Needs a person: left only by an operator's request, never by a timer.
+    /// Operator action is required. Only an operator request ends this phase; it never times out.
     record Halted(Reason reason, String advice) implements Phase {}
 
-    /// What an operator asked for: `to` is the standby to promote, null for the best one.
+    /// A switchover request. `to` is the standby to promote, or null for the best candidate.
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
     record Switchover(RequestId request, @Nullable NodeId to) {}
 }

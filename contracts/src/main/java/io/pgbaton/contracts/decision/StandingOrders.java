@@ -12,11 +12,11 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// What operators ordered that holds until it is taken back.
+/// Operator instructions that apply until they are reverted.
 ///
-/// `unregistered` nodes are no members, however well their agents speak; `resting` ones were stopped and are left
-/// down; `courses` say from whom a standby streams, and `labels` what the cluster is sorted by, whatever the
-/// configuration says.
+/// `unregistered` nodes are not members, even if their agents report. `resting` nodes were stopped and stay
+/// stopped. `courses` set the upstream of standbys and `labels` the cluster's labels; both override the nodes'
+/// configuration.
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record StandingOrders(
         List<NodeId> unregistered,
@@ -34,11 +34,11 @@ public record StandingOrders(
         labels = labels == null ? Map.of() : Labels.of(labels);
     }
 
-    /// `node` streams from `upstream`; from whoever is primary when that is null.
+    /// `node` streams from `upstream`, or from the current primary if that is null.
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
     public record Course(NodeId node, @Nullable NodeId upstream) {}
 
-    /// A switchover that begins at `at`, the wall clock of the failover service.
+    /// A switchover scheduled for `at`, by the failover service's wall clock.
     public record Planned(RequestId request, String by, Instant at, Request.Switchover wish) {}
 
     public Optional<Planned> plannedSwitchover() {

@@ -1,4 +1,4 @@
-/// What the failover service wants done, and the picture of a cluster from which it decides.
+/// The records of the decision log: cluster views and the failover service's commands.
 @NullMarked
 package io.pgbaton.contracts.decision;
 

@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// One cluster as it stands: `GET /api/v1/clusters/{cluster}`, and a row of `GET /api/v1/clusters`.
-/// `primary` is the view's, null before registration; `asOf` is when the monitor made this picture.
+/// The current status of a cluster: the response of `GET /api/v1/clusters/{cluster}` and an element of `GET
+/// /api/v1/clusters`. `primary` comes from the view and is null before registration.
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record ClusterStatus(
         ClusterId cluster,
@@ -25,7 +25,7 @@ public record ClusterStatus(
         nodes = nodes == null ? List.of() : List.copyOf(nodes);
     }
 
-    /// What its nodes have between them; where they disagree, the primary's count.
+    /// Returns the merged labels of all nodes. The primary's labels take precedence.
     public Map<String, String> labels() {
         Stream<NodeStatus> standbys = nodes.stream().filter(node -> !node.node().equals(primary));
         Stream<NodeStatus> first = nodes.stream().filter(node -> node.node().equals(primary));
@@ -35,19 +35,20 @@ public record ClusterStatus(
     }
 
     public enum Health {
-        /// A primary and every standby streaming.
+        /// The primary is running and every standby is streaming.
         OK,
-        /// A primary, but something is missing: a node down, detached or lagging.
+        /// The primary is running, but another node is down, disconnected or lagging.
         DEGRADED,
-        /// An election or a switchover is under way.
+        /// An election or a switchover is in progress.
         FAILING_OVER,
         /// No writable primary.
         DOWN,
-        /// Halted: needs a person.
+        /// Operator action is required.
         HALTED
     }
 
-    /// `phase` is the view's: unregistered, steady, stopping, freezing, promoting, halted; `issues` are sentences.
+    /// `phase` is the view's phase: unregistered, steady, stopping, freezing, promoting or halted. `asOf` is the
+    /// time of the snapshot, and `issues` are human-readable messages.
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
     public record Standing(Term term, long viewVersion, String phase, Instant asOf, List<String> issues) {
         public Standing {

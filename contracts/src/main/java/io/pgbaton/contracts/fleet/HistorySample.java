@@ -5,8 +5,8 @@ import io.pgbaton.contracts.id.NodeId;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/// One row of `GET /api/v1/history`: how far a standby was behind, in bytes not yet received (`replicationLag`) and
-/// bytes received but not yet replayed (`applyLag`), as repmgr's `monitoring_history` has them.
+/// A row of `GET /api/v1/history`: a standby's lag in bytes not yet received (`replicationLag`) and bytes received
+/// but not yet replayed (`applyLag`), as in repmgr's `monitoring_history`.
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record HistorySample(
         Instant at,

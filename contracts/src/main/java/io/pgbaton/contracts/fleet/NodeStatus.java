@@ -9,12 +9,12 @@ import io.pgbaton.contracts.report.Role;
 import io.pgbaton.contracts.report.ServerState;
 import org.jspecify.annotations.Nullable;
 
-/// One node as last reported, in repmgr's words. `role` is the registered one (from the view), so that a difference
-/// from `reported` can be seen; `status` is the text of repmgr's `cluster show` (`* running`, `? unreachable`, …).
+/// A node's last reported status, in repmgr's terms. `role` is the registered role from the view, which can differ
+/// from the one in `reported`. `status` is the text of repmgr's `cluster show`, such as `* running`.
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record NodeStatus(NodeId node, NodeProfile profile, Role role, String status, Reported reported) {
 
-    /// What its last heartbeat said. `ageMillis` is how old that is, -1 when never heard; `lease` is `held`,
+    /// The contents of the last heartbeat. `ageMillis` is its age, or -1 if none was received. `lease` is `held`,
     /// `released` or `none`.
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
     public record Reported(
@@ -24,7 +24,8 @@ public record NodeStatus(NodeId node, NodeProfile profile, Role role, String sta
             @Nullable String lease,
             @Nullable Position position) {}
 
-    /// `lsn` is written on a primary and replayed on a standby; lags are to the cluster's primary.
+    /// `lsn` is the write position on a primary and the replay position on a standby. Lag is relative to the
+    /// primary.
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
     public record Position(
             @Nullable Timeline timeline,

@@ -6,8 +6,8 @@ import io.pgbaton.contracts.id.NodeId;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What an agent answers at `GET /api/v1/reach`: whether the host of node `from` reaches each member of the cluster,
-/// itself included, as its agent has just tried.
+/// The response of an agent's `GET /api/v1/reach`: a connectivity test from node `from` to every member of the
+/// cluster, including itself.
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record Reach(ClusterId cluster, NodeId from, List<Target> targets) {
 
@@ -15,7 +15,8 @@ public record Reach(ClusterId cluster, NodeId from, List<Target> targets) {
         targets = targets == null ? List.of() : List.copyOf(targets);
     }
 
-    /// One member: `server` is its PostgreSQL, null for a witness, which has none; `agent` is its agent's HTTP.
+    /// The result for one member: `server` for PostgreSQL (null for a witness) and `agent` for the agent's HTTP
+    /// port.
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
     public record Target(NodeId node, @Nullable Way server, Way agent) {
 
@@ -24,7 +25,7 @@ public record Reach(ClusterId cluster, NodeId from, List<Target> targets) {
         }
     }
 
-    /// Whether it was reached; `why` says in one line, without secrets, what was in the way, null when nothing was.
+    /// Whether the connection succeeded. `why` is a one-line error without secrets, or null on success.
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
     public record Way(boolean open, @Nullable String why) {
 

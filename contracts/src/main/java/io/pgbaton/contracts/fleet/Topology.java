@@ -8,12 +8,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// Who streams from whom, as a tree: the primary first, and each node below the one it streams from. A node that says
-/// nothing of its upstream, and a witness, hangs below the primary; nodes that stream from each other in a circle, and
-/// all of them while there is no primary, stand beside it.
+/// The replication tree: the primary first, and each node below its upstream. Witnesses and nodes that report no
+/// upstream are placed below the primary. Nodes that stream from each other in a cycle are additional roots, as are
+/// top-level nodes while there is no primary.
 public record Topology(ClusterId cluster, List<Branch> roots) {
 
-    /// A node and those that stream from it.
+    /// A node and its downstream standbys.
     public record Branch(NodeStatus node, List<Branch> standbys) {}
 
     public static Topology of(ClusterStatus status) {
@@ -51,7 +51,7 @@ public record Topology(ClusterId cluster, List<Branch> roots) {
                 .or(() -> Optional.ofNullable(status.primary()));
     }
 
-    /// From whom a node says that it streams.
+    /// Returns the upstream that a node reports.
     public static Optional<NodeId> upstream(NodeStatus node) {
         return Optional.ofNullable(node.reported().position()).map(NodeStatus.Position::upstream);
     }

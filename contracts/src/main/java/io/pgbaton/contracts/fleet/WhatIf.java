@@ -8,8 +8,8 @@ import io.pgbaton.contracts.id.NodeId;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What would happen if one node died now: `GET /api/v1/clusters/{cluster}/what-if?node=1`, found by the policy
-/// itself on a state that is made up.
+/// The predicted result of a node failure: `GET /api/v1/clusters/{cluster}/what-if?node=1`. It is computed by
+/// running the real decision logic on a simulated state.
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record WhatIf(
         ClusterId cluster, NodeId node, Outcome outcome, List<Explanation.Weighed> candidates, List<String> blockers) {
@@ -19,8 +19,8 @@ public record WhatIf(
         blockers = blockers == null ? List.of() : List.copyOf(blockers);
     }
 
-    /// `primary` is who would be primary after it, null for nobody; `lossBytes` what the node is known to have
-    /// written and the next primary would lack, null when unknown or when nobody takes over.
+    /// `primary` is the resulting primary, or null if there would be none. `lossBytes` is the failed node's known
+    /// WAL that the new primary would lack; it is null if unknown or if no node would be promoted.
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
     public record Outcome(
             boolean failsOver,

@@ -1,4 +1,4 @@
-/// The fleet as the REST API shows it: what the monitor service answers and the command line reads.
+/// The REST API's representation of the fleet, returned by the monitor service and read by the CLI.
 @NullMarked
 package io.pgbaton.contracts.fleet;
 

@@ -2,18 +2,18 @@ package io.pgbaton.contracts.id;
 
 import java.util.Optional;
 
-/// Which run of which agent speaks (rule D2), as the `boot` of its reports says: `installation/start/host`.
+/// An agent's incarnation ID (rule D2), sent as `boot` in its reports: `installation/start/host`.
 ///
-/// `installation` is made once and kept in the state directory, so that a restarted agent is known again and a copy
-/// of its configuration elsewhere is another one; `start` grows with each of its starts; `host` tells one boot of
-/// the host from the next, and from that of a host cloned from it.
+/// `installation` is generated once and stored in the state directory, so a restarted agent keeps it and an agent
+/// with a copied configuration does not. `start` increases with each start of the agent. `host` changes with each
+/// boot of the host, and differs on a cloned host.
 public record Boot(String installation, long start, String host) {
 
     public String written() {
         return installation + "/" + start + "/" + host;
     }
 
-    /// Empty for an agent that is older than this rule: its `boot` is only new with each start.
+    /// Parses an incarnation ID. Returns empty for older agents, whose `boot` is only a unique string per start.
     public static Optional<Boot> of(String boot) {
         String[] parts = boot.split("/", -1);
         if (parts.length != 3 || !parts[1].matches("[0-9]{1,18}")) {
@@ -22,8 +22,8 @@ public record Boot(String installation, long start, String host) {
         return Optional.of(new Boot(parts[0], Long.parseLong(parts[1]), parts[2]));
     }
 
-    /// Whether `later` may be the next run after `earlier` of one agent on one host: it was started again, in the same
-    /// state directory, whose lock says that the earlier one is gone. True also when one of them does not say.
+    /// Whether `later` can be a restart of `earlier` on the same host. Both then use the same state directory,
+    /// whose lock proves that the earlier process has exited. Also true if either ID is in the older format.
     public static boolean mayFollow(String earlier, String later) {
         Optional<Boot> before = of(earlier);
         Optional<Boot> after = of(later);

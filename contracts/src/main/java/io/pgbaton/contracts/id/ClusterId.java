@@ -3,19 +3,19 @@ package io.pgbaton.contracts.id;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
 
-/// The name of a replication cluster, and the key of every record about it on the bus.
+/// The name of a replication cluster, and the Kafka key of every record about it.
 public record ClusterId(@JsonValue String name) implements Comparable<ClusterId> {
 
     private static final int LONGEST = 63;
 
-    /// What is about no single cluster: no cluster has this name.
+    /// The reserved name for records that concern no particular cluster.
     public static final ClusterId FLEET = new ClusterId("pgbaton-fleet");
 
     @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
     public ClusterId {
         if (!isAllowed(name)) {
-            throw new IllegalArgumentException("cluster \"" + name
-                    + "\" is not a cluster name: use 1 to 63 of a-z, 0-9, _ and -, beginning with a letter or digit");
+            throw new IllegalArgumentException("invalid cluster name \"" + name
+                    + "\": use 1 to 63 characters from a-z, 0-9, _ and -, starting with a letter or digit");
         }
     }
 

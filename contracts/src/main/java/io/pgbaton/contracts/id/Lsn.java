@@ -5,8 +5,7 @@ import com.fasterxml.jackson.annotation.JsonValue;
 import java.util.HexFormat;
 import java.util.Locale;
 
-/// A position in the write-ahead log, in bytes: PostgreSQL's `pg_lsn`, an unsigned 64-bit number written
-/// `0/5000060`.
+/// A WAL position in bytes: PostgreSQL's `pg_lsn`, an unsigned 64-bit number written as `0/5000060`.
 public record Lsn(long bytes) implements Comparable<Lsn> {
 
     private static final int DIGITS = 8;
@@ -15,7 +14,7 @@ public record Lsn(long bytes) implements Comparable<Lsn> {
     public static Lsn parse(String text) {
         int slash = text.indexOf('/');
         if (!isHalf(text, 0, slash) || !isHalf(text, slash + 1, text.length())) {
-            throw new IllegalArgumentException("\"" + text + "\" is not an LSN: two hexadecimal numbers and a slash");
+            throw new IllegalArgumentException("\"" + text + "\" is not an LSN: expected two hexadecimal numbers separated by a slash");
         }
         return new Lsn(Long.parseLong(text, 0, slash, 16) << 32 | Long.parseLong(text, slash + 1, text.length(), 16));
     }
@@ -46,7 +45,7 @@ public record Lsn(long bytes) implements Comparable<Lsn> {
     @Override
     @JsonValue
     public String toString() {
-        // in every heartbeat three times: a format would take longer than all the rest of it
+        // String.format is too slow here: every heartbeat contains three LSNs
         return (Long.toHexString(bytes >>> 32) + '/' + Long.toHexString(bytes & 0xFFFF_FFFFL)).toUpperCase(Locale.ROOT);
     }
 }

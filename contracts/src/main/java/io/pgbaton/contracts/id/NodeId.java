@@ -9,7 +9,7 @@ public record NodeId(@JsonValue int value) implements Comparable<NodeId> {
     @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
     public NodeId {
         if (value < 1) {
-            throw new IllegalArgumentException("node_id " + value + " is out of range: it is 1 or more");
+            throw new IllegalArgumentException("node_id " + value + " is out of range: it must be at least 1");
         }
     }
 

@@ -3,17 +3,16 @@ package io.pgbaton.contracts.id;
 import java.util.Locale;
 import java.util.Optional;
 
-/// What a `node_name` may be, since it goes into PostgreSQL as it is: a standby's `application_name`, and
-/// with it `synchronous_standby_names`. PostgreSQL replaces there what is not ASCII, cuts off after 63 bytes,
-/// tells no case apart and takes `*` for everybody: a name that is changed on its way is waited for by
-/// commits and never comes.
+/// Validates a `node_name`, which is used verbatim as a standby's `application_name` and in
+/// `synchronous_standby_names`. PostgreSQL replaces non-ASCII characters there, truncates after 63 bytes, ignores
+/// case and treats `*` as a wildcard. Commits would wait forever for a standby whose name PostgreSQL had altered.
 public final class NodeName {
 
     public static final int LONGEST = 63;
 
-    /// In words, for whoever has to choose another one.
+    /// The rule, as text for error messages.
     public static final String ALLOWED =
-            "1 to 63 of A-Z, a-z, 0-9, _, - and ., beginning with a letter, digit or _, and not \"pgbaton-\"";
+            "1 to 63 characters from A-Z, a-z, 0-9, _, - and ., not starting with -, . or \"pgbaton-\"";
 
     private static final String OURS = "pgbaton-";
 
@@ -27,24 +26,24 @@ public final class NodeName {
                 && !folded(name).startsWith(OURS);
     }
 
-    /// A number is taken for a `node_id` wherever either may be said: a node may only be called by its own.
+    /// Returns what is expected if the name is invalid. A numeric name must equal the node's own `node_id`, because
+    /// commands that accept either a name or an ID interpret a number as an ID.
     public static Optional<String> problem(String name, int nodeId) {
         if (!isUsable(name)) {
             return Optional.of(ALLOWED);
         }
         boolean number = name.chars().allMatch(c -> c >= '0' && c <= '9');
         return number && !name.equals(Integer.toString(nodeId))
-                ? Optional.of("a name, or the node_id " + nodeId + " itself: another number would be taken for that of"
-                        + " another node")
+                ? Optional.of("a non-numeric name or this node's own node_id (" + nodeId + "), because any other number would refer to another node")
                 : Optional.empty();
     }
 
-    /// Whether PostgreSQL takes them for one.
+    /// Whether PostgreSQL considers the two names equal.
     public static boolean same(String one, String two) {
         return folded(one).equals(folded(two));
     }
 
-    /// As PostgreSQL compares them.
+    /// Returns the name in the form that PostgreSQL compares.
     public static String folded(String name) {
         return name.toLowerCase(Locale.ROOT);
     }

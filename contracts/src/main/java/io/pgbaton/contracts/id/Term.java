@@ -3,7 +3,8 @@ package io.pgbaton.contracts.id;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
 
-/// The fencing token of a cluster: one for each election, won or dropped; it only grows. Zero is "none yet".
+/// A cluster's fencing token. It increases with every election, completed or not. Zero means that there is no term
+/// yet.
 public record Term(@JsonValue long value) implements Comparable<Term> {
 
     public static final Term NONE = new Term(0);

@@ -3,7 +3,7 @@ package io.pgbaton.contracts.id;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
 
-/// PostgreSQL's timeline number: an unsigned 32-bit number that grows by one with each promotion.
+/// PostgreSQL's timeline ID: an unsigned 32-bit number that increases with each promotion.
 public record Timeline(@JsonValue long value) implements Comparable<Timeline> {
 
     @JsonCreator(mode = JsonCreator.Mode.DELEGATING)

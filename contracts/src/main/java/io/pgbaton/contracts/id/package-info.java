@@ -1,4 +1,5 @@
-/// What clusters, servers, histories and requests are called, and positions in the log. Nothing here knows of records.
+/// Identifiers of clusters, nodes, timelines and requests, and WAL positions. This package does not depend on the
+/// records.
 @NullMarked
 package io.pgbaton.contracts.id;
 

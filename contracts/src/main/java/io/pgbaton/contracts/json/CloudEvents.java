@@ -6,13 +6,13 @@ import io.pgbaton.contracts.text.Traceparent;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/// An event's envelope as CloudEvents 1.0 defines it: headers in Kafka's binary mode (prefix `ce_`), one JSON
-/// object in structured mode, for webhooks.
+/// Builds the CloudEvents 1.0 envelope of an event: headers with the prefix `ce_` for Kafka's binary mode, or a
+/// single JSON object for the structured mode of webhooks.
 public final class CloudEvents {
 
     private CloudEvents() {}
 
-    /// Kafka headers; the record's value is the event itself as JSON.
+    /// Returns the Kafka headers. The record's value is the event as JSON.
     public static Map<String, String> kafkaHeaders(ClusterEvent event) {
         Map<String, String> headers = new LinkedHashMap<>();
         attributes(event).forEach((name, value) -> headers.put("ce_" + name, value));
@@ -20,7 +20,7 @@ public final class CloudEvents {
         return headers;
     }
 
-    /// The whole event as one JSON object, `application/cloudevents+json`.
+    /// Returns the event in the `application/cloudevents+json` format.
     public static byte[] structured(ClusterEvent event) {
         Map<String, Object> envelope = new LinkedHashMap<>(attributes(event));
         envelope.put("datacontenttype", "application/json");

@@ -11,8 +11,8 @@ import io.pgbaton.contracts.text.PrintableText;
 import java.io.IOException;
 import java.time.Instant;
 
-/// Bounds for what others wrote, at the door: nothing behind it has to expect a text that a terminal obeys, or a time
-/// that no calendar, database or subtraction can take.
+/// Sanitizes untrusted JSON during deserialization, so that later code never sees terminal control characters or
+/// timestamps that overflow calendars, databases or arithmetic.
 final class ForeignValues extends SimpleModule {
 
     private static final long serialVersionUID = 1;
@@ -60,7 +60,7 @@ final class ForeignValues extends SimpleModule {
         public Instant deserialize(JsonParser json, DeserializationContext context) throws IOException {
             Instant time = InstantDeserializer.INSTANT.deserialize(json, context);
             if (time.isBefore(FIRST) || time.isAfter(LAST)) {
-                return context.reportInputMismatch(Instant.class, "%s is no time between 1970 and 9999", time);
+                return context.reportInputMismatch(Instant.class, "%s is not a time between 1970 and 9999", time);
             }
             return time;
         }

@@ -15,9 +15,9 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Heartbeats, which are nearly all that travels on the bus, in a small part of the time that [JsonCodec] takes
-/// in general. Reads them as agents of this version write them ([PlainJson]); anything else in the least is
-/// left to the codec, which also says what is wrong.
+/// A fast parser for heartbeats, which make up nearly all Kafka traffic. It accepts only the exact format that
+/// agents of this version write ([PlainJson]). Any other input falls back to [JsonCodec], which also reports
+/// errors.
 final class HeartbeatReader {
 
     private static final byte[] BEGINNING = "{\"type\":\"heartbeat\"".getBytes(StandardCharsets.US_ASCII);
@@ -59,7 +59,8 @@ final class HeartbeatReader {
     private static final byte[] ANSWERED_MILLIS_AGO = PlainJson.name("answeredMillisAgo");
 
     private final PlainJson json;
-    /// A standby that is well has received, flushed and replayed the same: then it is one object for whoever keeps it.
+    /// The last LSN parsed. A caught-up standby reports the same LSN three times, and sharing the object saves
+    /// memory.
     private @Nullable Lsn position;
 
     private HeartbeatReader(PlainJson json) {
@@ -157,7 +158,7 @@ final class HeartbeatReader {
         return new NodeId(Math.toIntExact(value.number()));
     }
 
-    /// As [Lsn#parse] reads it.
+    /// Equivalent to [Lsn#parse].
     private Lsn position() {
         json.expect('"');
         long high = json.hexadecimal('/');

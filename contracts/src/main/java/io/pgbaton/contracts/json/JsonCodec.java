@@ -16,8 +16,8 @@ import java.io.UncheckedIOException;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/// Writes records as JSON and reads them again. A field this version does not know is ignored; a kind of record it
-/// does not know, or something that is no record at all, is told apart and never thrown.
+/// Serializes and deserializes records as JSON. Unknown fields are ignored. Unknown record types and malformed
+/// input are returned as results, never thrown.
 public final class JsonCodec {
 
     private static final ObjectMapper JSON =
@@ -38,18 +38,18 @@ public final class JsonCodec {
                         JsonInclude.Value.construct(JsonInclude.Include.NON_ABSENT, JsonInclude.Include.NON_ABSENT));
     }
 
-    /// What a record on a topic turned out to be.
+    /// The result of reading a record.
     public sealed interface Read<T> {}
 
     public record Known<T>(T value) implements Read<T> {}
 
-    /// A kind of record from a newer version: skip it and count it.
+    /// A record type from a newer version. Consumers skip and count it.
     public record Unknown<T>(String type) implements Read<T> {}
 
-    /// Not a record of ours: skip it, count it and say so once.
+    /// Input that is not a valid record. Consumers skip it, count it and log it once.
     public record Malformed<T>(String why) implements Read<T> {}
 
-    /// A record that stands where it does not belong (rule D1): skip it, count it and say so once.
+    /// A record with the wrong key or partition (rule D1). Consumers skip it, count it and log it once.
     public record Misplaced<T>(String why) implements Read<T> {}
 
     public static byte[] write(Object value) {
@@ -60,8 +60,8 @@ public final class JsonCodec {
         }
     }
 
-    /// Never [Misplaced], which [Placement] finds. Texts come out printable ([PrintableText]), times between 1970 and
-    /// 9999.
+    /// Reads a record. Strings are made printable ([PrintableText]) and times must be between 1970 and 9999. Never
+    /// returns [Misplaced]; [Placement] checks that.
     public static <T> Read<T> read(byte[] json, Class<T> type) {
         if (json == null) {
             return new Malformed<>("no value");
@@ -81,27 +81,27 @@ public final class JsonCodec {
         } catch (JsonProcessingException e) {
             return new Malformed<>(shown(e.getOriginalMessage()));
         } catch (IOException | RuntimeException e) {
-            // whatever a foreign record does to the reader of it, it is only one that cannot be read
+            // any exception caused by untrusted input means only that the record is malformed
             return new Malformed<>(shown(e.toString()));
         }
     }
 
-    /// Finds out now how `type` is read, which takes a fresh process tenths of a second.
+    /// Builds the deserializer for `type` in advance. This takes several hundred milliseconds in a new process.
     public static void prepareReading(Class<?> type) {
         var _ = JSON.readerFor(type);
     }
 
-    /// Finds out now how `type` is written.
+    /// Builds the serializer for `type` in advance.
     public static void prepareWriting(Class<?> type) {
         var _ = JSON.writerFor(type);
     }
 
-    /// For the same form in other places, with texts as they were written.
+    /// Returns a mapper for the same JSON format that does not sanitize input.
     public static ObjectMapper mapper() {
         return builder().build();
     }
 
-    /// The first line, which quotes what could not be read, with a class by its last name only.
+    /// Returns the first line of a parser error, with class names reduced to their simple names.
     private static String shown(String message) {
         String line = CLASS_NAME
                 .matcher(message.lines().findFirst().orElse("unreadable"))

@@ -10,23 +10,23 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Where records may stand on the bus (rule D1): a record counts only where its key, its partition and its body name
-/// the same cluster. Anything else was copied there, or written by a program that is none of ours; no order holds
-/// between it and the records of the cluster it speaks of.
+/// Checks that a record is in the right place in Kafka (rule D1): its key, its partition and its body must all
+/// identify the same cluster. Any other record was copied or written by another application, and has no defined
+/// order relative to that cluster's records.
 ///
-/// `partitions` is the count all topics share.
+/// `partitions` is the partition count that all topics share.
 public record Placement(int partitions) {
 
-    private static final String NO_KEY = "it has no key";
+    private static final String NO_KEY = "the record has no key";
 
-    /// Reads a record that stood under `key` in `partition`; [JsonCodec.Misplaced] when the three do not agree.
+    /// Reads a record. Returns [JsonCodec.Misplaced] if its key, partition and body do not match.
     public <T> JsonCodec.Read<T> read(byte @Nullable [] key, int partition, byte @Nullable [] value, Class<T> type) {
         Optional<String> wrong = wrongPlace(key, partition);
         return wrong.isPresent() ? new JsonCodec.Misplaced<>(wrong.get()) : readAnywhere(key, value, type);
     }
 
-    /// For readers that only tell what they read: key and body have to agree. A record may stand where its key
-    /// belonged before partitions were added, or already where it belongs since.
+    /// Reads a record and checks only that its key matches its body. This is for consumers that make no decisions,
+    /// which must accept records from both before and after partitions were added.
     public static <T> JsonCodec.Read<T> readAnywhere(byte @Nullable [] key, byte @Nullable [] value, Class<T> type) {
         if (key == null) {
             return new JsonCodec.Misplaced<>(NO_KEY);
@@ -44,8 +44,8 @@ public record Placement(int partitions) {
         int own = partitionOf(key);
         return own == partition
                 ? Optional.empty()
-                : Optional.of("the place of \"" + shown(key) + "\" is partition " + own
-                        + ": was the number of partitions changed, or was it copied?");
+                : Optional.of("the key \"" + shown(key) + "\" belongs in partition " + own
+                        + ": the partition count was changed, or the record was copied");
     }
 
     private static <T> Optional<JsonCodec.Read<T>> underItsKey(byte[] key, T body) {
@@ -53,7 +53,7 @@ public record Placement(int partitions) {
         return clusterOf(body)
                 .filter(cluster -> !cluster.name().equals(name))
                 .map(cluster -> new JsonCodec.Misplaced<>(
-                        "it is about cluster " + cluster + ", and stands under the key \"" + shown(key) + "\""));
+                        "the record is for cluster " + cluster + ", but its key is \"" + shown(key) + "\""));
     }
 
     private static Optional<ClusterId> clusterOf(Object body) {
@@ -67,13 +67,13 @@ public record Placement(int partitions) {
         };
     }
 
-    /// A foreign key may be long, and hold anything.
+    /// An untrusted key can have any length and content.
     private static String shown(byte[] key) {
         String text = new String(key, StandardCharsets.UTF_8).replaceAll("[^ -~]", "?");
         return text.length() <= 63 ? text : text.substring(0, 63) + "...";
     }
 
-    /// As Kafka's own producers place a key.
+    /// Returns the partition that Kafka's default partitioner assigns to a key.
     public int partitionOf(byte[] key) {
         return (murmur2(key) & 0x7fffffff) % partitions;
     }

@@ -7,9 +7,9 @@ import java.util.HexFormat;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Steps through JSON as our own programs write it nearly always: without white space, escapes or letters
-/// beyond ASCII, the fields in their order. It makes no objects but what it is asked for. Anything else in the least is
-/// a `RuntimeException`: whoever reads leaves such a record to the codec.
+/// A minimal-allocation scanner for the JSON that pgbaton itself normally writes: no whitespace, no escapes, only
+/// ASCII, and fields in declaration order. Any other input causes a `RuntimeException`, and the caller falls back
+/// to the codec.
 final class PlainJson {
 
     private static final int MOST_DIGITS = 18;
@@ -17,7 +17,7 @@ final class PlainJson {
     private static final byte DELETE = 0x7f;
     private static final int LONGEST_WORD = 32;
 
-    /// Words that come again and again, each at the place that its hash gives it: the last one there stays.
+    /// A direct-mapped cache of frequent strings. A collision replaces the older entry.
     private static final @Nullable String[] WORDS = new String[512];
 
     private final byte[] json;
@@ -27,7 +27,7 @@ final class PlainJson {
         this.json = json;
     }
 
-    /// Whether the record begins so; then it is read from behind that.
+    /// Consumes `text` if the record starts with it.
     boolean beginsWith(byte[] text) {
         boolean begins = json.length > text.length && Arrays.equals(json, 0, text.length, text, 0, text.length);
         at = begins ? text.length : 0;
@@ -38,12 +38,12 @@ final class PlainJson {
         return at == json.length;
     }
 
-    /// The name of a field, as it is written before its value.
+    /// Returns a field name as it appears before its value.
     static byte[] name(String field) {
         return ('"' + field + "\":").getBytes(StandardCharsets.US_ASCII);
     }
 
-    /// Whether the field with this [#name] comes next; then its value does.
+    /// Consumes the field [#name] if it comes next.
     boolean has(byte[] name) {
         boolean first = json[at - 1] == '{';
         int from = first ? at : at + 1;
@@ -55,7 +55,7 @@ final class PlainJson {
         return true;
     }
 
-    /// Goes to the value of a field that has to come next.
+    /// Consumes the name of a field that must come next.
     PlainJson field(byte[] name) {
         if (!has(name)) {
             throw unusual();
@@ -63,12 +63,12 @@ final class PlainJson {
         return this;
     }
 
-    /// Goes into an object.
+    /// Consumes an opening brace.
     void open() {
         expect('{');
     }
 
-    /// Leaves the object of which `whole` was made.
+    /// Consumes a closing brace and returns its argument.
     <T> T close(T whole) {
         expect('}');
         return whole;
@@ -84,7 +84,7 @@ final class PlainJson {
         expect('"');
         int from = at;
         while (json[at] != '"') {
-            // letters beyond ASCII are negative here
+            // non-ASCII bytes are negative
             if (json[at] < ' ' || json[at] == '\\' || json[at] == DELETE) {
                 throw unusual();
             }
@@ -93,7 +93,7 @@ final class PlainJson {
         return new String(json, from, at++ - from, StandardCharsets.ISO_8859_1);
     }
 
-    /// A text of which there are few: the same object each time.
+    /// Reads a string from a small set of values and returns a cached instance.
     String word() {
         int from = at + 1;
         int hash = 0;
@@ -141,7 +141,7 @@ final class PlainJson {
         return texts;
     }
 
-    /// A whole number.
+    /// Reads an integer.
     long number() {
         boolean negative = json[at] == '-';
         int from = negative ? ++at : at;
@@ -157,7 +157,7 @@ final class PlainJson {
         return negative ? -value : value;
     }
 
-    /// A number of up to 32 bits that ends with this letter, which is passed.
+    /// Reads a hexadecimal number of up to 32 bits and consumes the terminator `end`.
     long hexadecimal(char end) {
         int from = at;
         long value = 0;
@@ -172,6 +172,6 @@ final class PlainJson {
     }
 
     private static IllegalArgumentException unusual() {
-        return new IllegalArgumentException("not as our programs write it");
+        return new IllegalArgumentException("not in the canonical JSON format");
     }
 }

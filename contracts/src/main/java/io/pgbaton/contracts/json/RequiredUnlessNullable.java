@@ -12,8 +12,8 @@ import java.util.Collection;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Makes every component of a record that is not `@Nullable` a required field, so that half a record is malformed
-/// where it is read and not a null somewhere later. Collections may be missing: empty ones are not written.
+/// Makes every record component that is not `@Nullable` a required field, so that an incomplete record fails during
+/// deserialization instead of causing a null later. Collections are optional because empty ones are not written.
 final class RequiredUnlessNullable extends JacksonAnnotationIntrospector {
 
     private static final long serialVersionUID = 1;

@@ -1,4 +1,4 @@
-/// The records' form on the wire: JSON, one object a record, its kind in the property `type`.
+/// The wire format: one JSON object per record, with the record type in the property `type`.
 @NullMarked
 package io.pgbaton.contracts.json;
 

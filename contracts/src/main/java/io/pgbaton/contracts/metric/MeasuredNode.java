@@ -9,14 +9,15 @@ import io.pgbaton.contracts.report.ServerState;
 import java.time.Instant;
 import java.util.Optional;
 
-/// A node as it last spoke. `heard` is when Kafka had it; `view` has version 0 while none is known.
+/// A node's last reported state. `heard` is when Kafka received the heartbeat. `view` has version 0 if none is
+/// known.
 public record MeasuredNode(NodeProfile profile, Heartbeat last, ClusterView view, Instant heard) {
 
     boolean isRunning() {
         return last.server().state() == ServerState.RUNNING;
     }
 
-    /// Writable, and the one that is to be.
+    /// Whether the server is writable and the view does not name a different primary.
     boolean isPrimary() {
         return last.servesAs(Role.PRIMARY) && (view.primary().isEmpty() || view.isPrimary(last.node()));
     }
@@ -44,7 +45,7 @@ public record MeasuredNode(NodeProfile profile, Heartbeat last, ClusterView view
         return Optional.ofNullable(last.server().replication());
     }
 
-    /// What the server last said of its log.
+    /// Returns the last reported WAL positions.
     Optional<Heartbeat.Wal> wal() {
         return Optional.ofNullable(last.server().wal());
     }

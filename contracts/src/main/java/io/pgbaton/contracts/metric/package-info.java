@@ -1,4 +1,4 @@
-/// How a node is in numbers, by the names that other tools have for them.
+/// Node metrics under the names that Patroni and postgres_exporter use.
 @NullMarked
 package io.pgbaton.contracts.metric;
 

@@ -1,9 +1,9 @@
 package io.pgbaton.contracts.report;
 
-/// How far a clone is. `totalBytes` was estimated when it began and is never less than what is copied.
+/// The progress of a clone. `totalBytes` is estimated at the start and is never less than `copiedBytes`.
 public record Copying(long copiedBytes, long totalBytes, long bytesPerSecond) {
 
-    /// 100 is said only when it has ended.
+    /// Returns at most 99, because only a finished clone is 100 % complete.
     public int percent() {
         return totalBytes <= 0 ? 0 : (int) Math.min(99, copiedBytes * 100 / totalBytes);
     }

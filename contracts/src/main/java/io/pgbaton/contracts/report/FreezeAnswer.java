@@ -11,16 +11,16 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/// An agent's answer to a [Decision.Freeze] (rules F3, F4). Either it has promised the term and its server receives
-/// nothing any more, then `position` is set, and grows only by a tail rescue; or the primary contacted it
-/// `aliveMillis` ago, and it promises nothing yet. `refused` is the output of a `failover_validation_command` that
-/// rejected the node: it has still promised, but only an election that an operator requested may choose it.
+/// An agent's response to a [Decision.Freeze] (rules F3, F4). If the agent has promised the term and its server has
+/// stopped receiving WAL, `position` is set and can advance only by a tail rescue. Otherwise the primary contacted
+/// the agent `aliveMillis` ago, and the agent has not promised yet. `refused` is the output of a
+/// `failover_validation_command` that rejected the node: it has still promised, but only an election that an
+/// operator requested may choose it.
 ///
-/// `steps` says what a promise took its time for. It is for people: nothing is decided by it, and older agents do not
-/// send it.
+/// `steps` are the durations of the agent's steps. They are informational, and older agents do not send them.
 ///
-/// `primaryPosition` is the last position that a primary sent to this node with a grant request (rule F5b). A witness
-/// answers with nothing else: its promise is in its heartbeat.
+/// `primaryPosition` is the last position that a primary sent to this node with a grant request (rule F5b). A
+/// witness responds with nothing else: its promise is in its heartbeat.
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record FreezeAnswer(
         ClusterId cluster,
@@ -49,17 +49,17 @@ public record FreezeAnswer(
         this(cluster, node, term, position, aliveMillis, refused, steps, null);
     }
 
-    /// `step` is the [Step#key] of one; a newer agent may know others.
+    /// The duration of a step. `step` is a [Step#key]; newer agents may send other keys.
     public record Took(String step, long millis) {}
 
-    /// What an agent does between the order and its answer.
+    /// The steps between receiving a freeze command and responding to it.
     public enum Step {
-        /// It still heard the primary, and promised nothing yet (rule F3).
-        HEARING("still hearing the old primary"),
-        SERVER("waiting for its server's answer"),
+        /// The agent was recently in contact with the primary and could not promise yet (rule F3).
+        HEARING("waiting for contact with the old primary to expire"),
+        SERVER("waiting for PostgreSQL to respond"),
         PROMISE("writing its promise to disk"),
-        RECEIVER("ending its WAL receiver"),
-        POSITION("looking where its log ends"),
+        RECEIVER("stopping its WAL receiver"),
+        POSITION("reading its WAL position"),
         VALIDATION("running its failover_validation_command");
 
         private final String words;
@@ -77,8 +77,8 @@ public record FreezeAnswer(
         }
     }
 
-    /// The end of what this node has: `flushed` on disk and `replayed`; the further of the two counts (rule F5).
-    /// `replayBlockedBy` says in words what holds up the replay of the rest, null when nothing does.
+    /// The end of this node's WAL: the greater of `flushed` and `replayed` (rule F5). `replayBlockedBy` describes
+    /// what is blocking WAL replay, or is null.
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
     public record Position(
             Timeline timeline,
@@ -107,7 +107,7 @@ public record FreezeAnswer(
         return new FreezeAnswer(cluster, node, term, position, null, null, List.of());
     }
 
-    /// Promised, and advised against by the node's own `failover_validation_command`.
+    /// Creates a promise from a node that its own `failover_validation_command` rejected.
     public static FreezeAnswer refused(ClusterId cluster, NodeId node, Term term, Position position, String why) {
         return new FreezeAnswer(cluster, node, term, position, null, why, List.of());
     }
@@ -116,7 +116,7 @@ public record FreezeAnswer(
         return new FreezeAnswer(cluster, node, term, null, heardMillisAgo, null, List.of());
     }
 
-    /// The same, with what it took.
+    /// Returns a copy with the given step durations.
     public FreezeAnswer after(List<Took> took) {
         return new FreezeAnswer(cluster, node, term, position, aliveMillis, refused, took, primaryPosition);
     }

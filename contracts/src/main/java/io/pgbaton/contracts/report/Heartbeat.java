@@ -11,7 +11,8 @@ import io.pgbaton.contracts.id.Timeline;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// How one node is, said by its agent every heartbeat interval and at once when something changed. Under 600 bytes.
+/// A node's state, sent by its agent every heartbeat interval and immediately after a change. It is under 600
+/// bytes.
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record Heartbeat(
         ClusterId cluster,
@@ -28,25 +29,24 @@ public record Heartbeat(
         this(cluster, node, beat, standing, server, null);
     }
 
-    /// A witness's look at the primary: how many milliseconds ago the agent of `primary` answered it last, null when
+    /// A witness's contact with the primary: milliseconds since the agent of `primary` last responded, or null if
     /// it never has. It is informational: the witness votes by grants and promises (rule L8).
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
     public record Sight(NodeId primary, @Nullable Long answeredMillisAgo) {}
 
-    /// Which run of the agent speaks and the how-manieth time.
-    /// `boot` is new with each start of the agent (see [Boot]);
-    /// `intervalMillis` is when to expect the next one, at the latest.
+    /// The agent's incarnation ID (see [Boot]) and this heartbeat's sequence number. `intervalMillis` is the
+    /// maximum time until the next heartbeat.
     public record Beat(String boot, long sequence, long intervalMillis) {}
 
-    /// What the agent has bound itself to, as it stands on its disk (`promised`, `fenced`) and in the log it has
-    /// read. `term` is the term it acts under; a `fenced` at or above a term releases the lease of that term (rule
-    /// L4); `view` is the version of the view it has adopted.
+    /// The agent's protocol state. `term` is its current term, and `view` is the view version that it has adopted.
+    /// `promised` and `fenced` are stored on disk; a `fenced` at or above a term releases that term's lease (rule
+    /// L4).
     public record Standing(Term term, Term promised, Term fenced, long view) {}
 
-    /// `role` and `replication` are null while no server answers; `wal` is then what a server that is down said last to
-    /// this run of the agent, null when that is unknown; `systemId` is null without a data directory.
-    /// `copying` is null unless another server is being copied into it. `unansweredMillis` is for how long the
-    /// agent has waited for its server's answer, null below a second: all else is older than that.
+    /// The state of PostgreSQL. While the server is not responding, `role` and `replication` are null, and `wal` is
+    /// the last position that this agent process saw, if any. `systemId` is null without a data directory.
+    /// `copying` is set only during a clone. `unansweredMillis` is how long the agent has been waiting for the
+    /// server to respond, or null below one second; all other values are at least that old.
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
     public record Server(
             ServerState state,
@@ -70,8 +70,8 @@ public record Heartbeat(
         }
     }
 
-    /// Where the server is in its log. A primary has `written` and `flushed`; a standby `received`, `flushed` and
-    /// `replayed`.
+    /// The server's WAL positions. A primary reports `written` and `flushed`; a standby reports `received`,
+    /// `flushed` and `replayed`.
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
     public record Wal(
             Timeline timeline,
@@ -80,11 +80,11 @@ public record Heartbeat(
             @Nullable Lsn received,
             @Nullable Lsn replayed) {}
 
-    /// `upstream` and `receiver` (the state in `pg_stat_wal_receiver`) are a standby's; `lagBytes` is from what its
-    /// upstream last said it had written to what is replayed here, `lagMillis` the age of the last replayed commit
-    /// (zero when everything received is replayed); `attached` are `application_name:state` of
-    /// `pg_stat_replication`; `replayBlockedBy` says in words what holds up a standby's replay, null when
-    /// nothing does.
+    /// The replication state. `upstream` and `receiver` (the status in `pg_stat_wal_receiver`) are set on standbys.
+    /// `lagBytes` is the distance from the replay position to the upstream's last reported write position.
+    /// `lagMillis` is the age of the last replayed commit, or zero if all received WAL is replayed. `attached`
+    /// lists `application_name:state` from `pg_stat_replication`. `replayBlockedBy` describes what is blocking WAL
+    /// replay, or is null.
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
     public record Replication(
             @Nullable NodeId upstream,

@@ -11,11 +11,12 @@ import java.time.Instant;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Who a node is: said by its agent at its start, when its configuration changes, and every ten seconds, so
-/// that a reader that comes later knows it too. `readiness` is null while its server does not answer, `pooler`
-/// where the agent has no PgBouncer; a change of that is said at once. `condition` is null when nothing is
-/// wrong, or its agent is of an earlier version. `clock` is what its host's clock showed when this was said:
-/// evidence about that clock, and no time to reckon with; null of an earlier version.
+/// A node's description. The agent sends it at startup, after a configuration change, and every ten seconds for
+/// consumers that start later.
+///
+/// `readiness` is null while the server is not responding. `pooler` is null if the agent manages no PgBouncer; a
+/// change is sent immediately. `condition` is null if there is no problem. `clock` is the host's time when the
+/// record was sent, and is used only to detect clock skew. Older agents send neither `condition` nor `clock`.
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record NodeDescribed(
         ClusterId cluster,
@@ -28,11 +29,11 @@ public record NodeDescribed(
         @Nullable Instant clock)
         implements Report {
 
-    /// A node whose name PostgreSQL would change, or take for everybody's, is not heard (see [NodeName]).
+    /// Rejects a node name that PostgreSQL would alter or treat as a wildcard (see [NodeName]).
     @JsonCreator
     public NodeDescribed {
         NodeName.problem(profile.name(), node.value()).ifPresent(expected -> {
-            throw new IllegalArgumentException("the node_name of node " + node + " is not " + expected);
+            throw new IllegalArgumentException("the node_name of node " + node + " must be " + expected);
         });
     }
 
@@ -61,8 +62,8 @@ public record NodeDescribed(
         this(cluster, node, boot, profile, readiness, pooler, condition, null);
     }
 
-    /// What its agent finds wrong with it: a trouble, with what to do, and the bytes of log that replication slots hold
-    /// back which nobody uses, on a standby. Null and empty: nothing of that.
+    /// Problems that the agent has detected. `trouble` and `details` describe a problem and its fix, or are null.
+    /// `unusedSlots` gives the bytes of WAL retained by each unused replication slot on a standby.
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
     public record Condition(
             @Nullable Reason trouble, @Nullable String details, Map<String, Long> unusedSlots) {
@@ -72,8 +73,8 @@ public record NodeDescribed(
         }
     }
 
-    /// What the PgBouncer that this agent drives does with its clients: `held` since the switchover of `request`,
-    /// or let through when that is null.
+    /// The state of the PgBouncer that this agent manages. `held` is the switchover request for which it is paused,
+    /// or null if it is not paused.
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
     public record Pooler(@Nullable RequestId held) {}
 }

@@ -10,9 +10,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// What a node's configuration says of it, without secrets. `upstream` is repmgr's `upstream_node_id`: the
-/// standby this one is to stream from, null for the primary. `labels` are what people sort clusters by
-/// ([Labels]).
+/// A node's configuration, without secrets. `upstream` is repmgr's `upstream_node_id`: the standby to stream from,
+/// or null to stream from the primary. `labels` are used to group and filter clusters ([Labels]).
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record NodeProfile(
         String name,
@@ -33,7 +32,7 @@ public record NodeProfile(
         this(name, kind, election, address, software, upstream, Map.of());
     }
 
-    /// Streams from the primary.
+    /// Creates the profile of a node that streams from the primary.
     public NodeProfile(String name, Kind kind, Election election, Address address, Software software) {
         this(name, kind, election, address, software, null);
     }
@@ -46,10 +45,9 @@ public record NodeProfile(
     /// repmgr's `priority` (0 is never promoted), `location`, and `failover` (false: manual).
     public record Election(int priority, String location, boolean automatic) {}
 
-    /// `conninfo` says where this server is and who logs in there, in libpq's keywords `host`, `hostaddr`,
-    /// `port`, `user` and `dbname`; `url` is where its agent answers HTTP, `peerUrl` where it answers the other
-    /// agents of its cluster: null of one that has no address of its own for them. What else a conninfo has
-    /// (secrets, paths, how to log in) stays out of it, also when an agent of an earlier version has sent it.
+    /// A node's addresses. `conninfo` is reduced to the libpq keywords `host`, `hostaddr`, `port`, `user` and
+    /// `dbname`, so secrets and paths are removed even if an older agent sent them. `url` is the agent's HTTP
+    /// address. `peerUrl` is a separate address for other agents of the cluster, or null if there is none.
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record Address(
             String conninfo, String url, @Nullable String peerUrl) {
@@ -67,21 +65,20 @@ public record NodeProfile(
                     .collect(Collectors.joining(" "));
         }
 
-        /// Other agents ask it at its `url`.
+        /// Creates an address at which other agents also use `url`.
         public Address(String conninfo, String url) {
             this(conninfo, url, null);
         }
 
-        /// Where other agents ask it.
+        /// Returns the URL that other agents use.
         public String forPeers() {
             return peerUrl == null ? url : peerUrl;
         }
     }
 
-    /// The agent's version, PostgreSQL's `server_version_num` once known, and which installation of an agent it is
-    /// (see [Boot]): in a view, the one in force for this node (rule D2). Null of an agent that does not say: one
-    /// of before that rule, or one that is not in force and could not take over, since nobody reaches it at its
-    /// `url`.
+    /// The agent's version, PostgreSQL's `server_version_num` once known, and the agent's installation ID (see
+    /// [Boot]). In a view, `installation` is the one registered for the node (rule D2). It is null for older
+    /// agents, and for an unregistered installation that cannot take over because it is unreachable at its `url`.
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
     public record Software(
             String agent,
@@ -96,7 +93,7 @@ public record NodeProfile(
         }
     }
 
-    /// The agent that speaks for this node; null when none is named.
+    /// Returns the agent's installation ID, or null if there is none.
     public @Nullable String installation() {
         return software.installation();
     }

@@ -5,12 +5,11 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import io.pgbaton.contracts.vitals.ServerVitals;
 import org.jspecify.annotations.Nullable;
 
-/// How ready a server is to hand over, or to take over, as its agent saw it within the last ten seconds.
+/// A server's readiness for a switchover, as measured by its agent within the last ten seconds.
 ///
-/// `archiveReady` are the segments that wait for `archive_command`, null when they cannot be counted. Prepared
-/// transactions and the age of the oldest one that has written or reads, in milliseconds, are a primary's.
-/// `unconfirmed` is null unless a primary's commits wait for standbys that are not there; `vitals` is null of
-/// an agent of before they were told.
+/// `archiveReady` is the number of WAL segments waiting for `archive_command`, or null if unknown.
+/// `preparedTransactions` and `oldestTransactionMillis` apply to a primary. `unconfirmed` is set only if a
+/// primary's commits are waiting for standbys that are not connected. Older agents do not send `vitals`.
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record Readiness(
         @Nullable Long archiveReady,
@@ -36,17 +35,18 @@ public record Readiness(
         this(archiveReady, preparedTransactions, oldestTransactionMillis, spare, null);
     }
 
-    /// Commits wait for `required` by `names`, which is `synchronous_standby_names`, and `attached` are there
-    /// that could confirm; `waiting` sessions wait at the moment.
+    /// Commits need `required` standbys from `names` (the value of `synchronous_standby_names`), but only
+    /// `attached` are connected. `waiting` is the number of blocked sessions.
     public record Unconfirmed(String names, int required, int attached, int waiting) {
 
-        /// What it means, in one line.
+        /// Returns a one-line description.
         public String words() {
-            return "commits wait for " + required + " by synchronous_standby_names = '" + names + "', and "
-                    + (attached == 0 ? "nobody is" : "only " + attached + " are") + " attached under such a name";
+            return "synchronous_standby_names = '" + names + "' requires " + required
+                + (required == 1 ? " standby" : " standbys") + ", but "
+                + (attached == 0 ? "none" : "only " + attached) + (attached > 1 ? " are" : " is") + " connected";
         }
     }
 
-    /// What is free: WAL senders, replication slots, and bytes on the file system of `pg_wal`.
+    /// Free WAL senders, free replication slots, and free bytes on the file system of `pg_wal`.
     public record Spare(int walSenders, int slots, long walBytes) {}
 }

@@ -4,8 +4,7 @@ import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import io.pgbaton.contracts.id.ClusterId;
 
-/// What travels on the heartbeat topic: what agents see, first-hand, and the failover service's own barrier
-/// markers.
+/// A record on the heartbeat topic: an agent's observation, or a barrier marker of the failover service.
 @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "type")
 @JsonSubTypes({
     @JsonSubTypes.Type(value = Heartbeat.class, name = "heartbeat"),

@@ -1,6 +1,6 @@
 package io.pgbaton.contracts.report;
 
-/// What a server says it is: not in recovery, or in recovery; a witness has no server.
+/// The role that a node reports. A standby is in recovery, a primary is not, and a witness has no server.
 public enum Role {
     PRIMARY,
     STANDBY,

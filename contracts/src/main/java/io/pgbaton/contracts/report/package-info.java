@@ -1,4 +1,4 @@
-/// What nodes say of themselves: facts, true when they were said. Who believes them decides for himself.
+/// The reports that agents send about their nodes. Each was true when it was sent; consumers must consider its age.
 @NullMarked
 package io.pgbaton.contracts.report;
 

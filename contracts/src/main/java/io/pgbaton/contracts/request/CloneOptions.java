@@ -5,8 +5,8 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/// How a clone is to be made, as far as an operator said so; null is as the node's agent.conf says. `verify` checks
-/// the copy against its manifest before it is put in place. `tool` says where the data comes from.
+/// An operator's options for a clone. A null option falls back to the node's agent.conf. `verify` checks the copy
+/// against its manifest before it is moved into place. `tool` selects the source of the data.
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record CloneOptions(
         @Nullable Boolean fastCheckpoint,
@@ -24,31 +24,31 @@ public record CloneOptions(
         this(fastCheckpoint, verify, externalFiles, null);
     }
 
-    /// What fills the data directory: a copy of a running server, or the restore of a backup.
+    /// The tool that fills the data directory, either from a running server or from a backup.
     public enum Tool {
         PG_BASEBACKUP,
         PGBACKREST,
         BARMAN;
 
-        /// As its program, and so the command line, calls it.
+        /// Returns the program name, which the CLI also uses.
         public String program() {
             return name().toLowerCase(Locale.ROOT);
         }
     }
 
-    /// Where configuration files go that lie outside of the data directory that is copied: to the same path here, or
-    /// into the data directory.
+    /// Where to put configuration files that are outside the source's data directory: at the same path, or in the
+    /// data directory.
     public enum ExternalFiles {
         SAMEPATH,
         PGDATA
     }
 
-    /// The same, by another tool.
+    /// Returns a copy with a different tool.
     public CloneOptions by(Tool other) {
         return new CloneOptions(fastCheckpoint, verify, externalFiles, other);
     }
 
-    /// Whether nothing was said.
+    /// Whether no option is set.
     public boolean areNone() {
         return equals(NONE);
     }

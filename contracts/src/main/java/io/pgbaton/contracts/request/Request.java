@@ -14,10 +14,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// What an operator asks for. Answered by events that carry the request's id.
+/// An operator request. The response is a series of events that carry the request's ID.
 public record Request(RequestId id, ClusterId cluster, Asked asked, Wish wish) {
 
-    /// Who asked, when, and whether only to check.
+    /// The requesting user, the time of the request, and whether it is a dry run.
     public record Asked(String by, Instant at, boolean dryRun) {}
 
     @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "type")
@@ -42,12 +42,12 @@ public record Request(RequestId id, ClusterId cluster, Asked asked, Wish wish) {
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
     public sealed interface Wish {}
 
-    /// Make `node` the first primary of its cluster.
+    /// Registers `node` as the first primary of its cluster.
     public record RegisterPrimary(NodeId node) implements Wish {}
 
-    /// Stop the primary cleanly and promote `to`, or the best standby; at `at`, or now when that is null. With
-    /// `force` also where that costs clients more than a moment: long transactions, a full archive queue, a standby
-    /// that lags.
+    /// Stops the primary cleanly and promotes `to`, or the best standby if that is null. It starts at `at`, or
+    /// immediately if that is null. `force` proceeds despite conditions that prolong the outage: long transactions,
+    /// an archive backlog or a lagging standby.
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
     public record Switchover(
             @Nullable NodeId to,
@@ -66,11 +66,11 @@ public record Request(RequestId id, ClusterId cluster, Asked asked, Wish wish) {
         }
     }
 
-    /// Forget the switchover that is planned for later.
+    /// Cancels the scheduled switchover.
     public record CancelSwitchover() implements Wish {}
 
-    /// Fill `node`'s empty data directory: from `upstream`, from which it streams from then on, or from the primary
-    /// when that is null.
+    /// Clones `upstream`, or the primary if that is null, into `node`'s empty data directory. The node then streams
+    /// from that source.
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
     public record CloneStandby(
             NodeId node,
@@ -85,22 +85,21 @@ public record Request(RequestId id, ClusterId cluster, Asked asked, Wish wish) {
         }
     }
 
-    /// Bring `node` back as a standby now, also out of a halt.
+    /// Rejoins `node` as a standby immediately, even if the cluster is halted.
     public record RejoinNode(NodeId node) implements Wish {}
 
-    /// Begin nothing automatic until `until`, or until a [Resume] when null. What an operator asks for is still
-    /// done.
+    /// Suspends automatic actions until `until`, or until a [Resume] if that is null. Operator requests still run.
     public record Pause(String reason, @Nullable Instant until) implements Wish {}
 
-    /// End a [Pause].
+    /// Ends a [Pause].
     public record Resume() implements Wish {}
 
-    /// Take note of the last failover: the next one need not wait for `minimum-failover-interval`.
+    /// Acknowledges the last failover, so that the next one need not wait for `minimum-failover-interval`.
     public record Acknowledge() implements Wish {}
 
-    /// Go on out of a halt, or out of an election that waits, with what there is: promote `to`, or the best of
-    /// those that answer. Acknowledged commits may be lost. `unreachableStopped` is the operator's confirmation
-    /// that every unreachable node is stopped, for the cases in which pgbaton cannot prove it (rules L9, O6).
+    /// Ends a halt or a blocked election by promoting `to`, or the best standby that responds. Acknowledged commits
+    /// may be lost. `unreachableStopped` is the operator's confirmation that every unreachable node is stopped, for
+    /// the cases in which pgbaton cannot prove it (rules L9, O6).
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
     public record AcceptLoss(@Nullable NodeId to, @Nullable Boolean unreachableStopped) implements Wish {
 
@@ -116,25 +115,25 @@ public record Request(RequestId id, ClusterId cluster, Asked asked, Wish wish) {
         }
     }
 
-    /// Let `node` be a member again after an [UnregisterNode]; others join by themselves.
+    /// Registers `node` again after an [UnregisterNode]. Other nodes register automatically.
     public record RegisterNode(NodeId node) implements Wish {}
 
-    /// Take `node` out of the cluster for good. Its server runs on and goes on streaming; nothing is decided about
-    /// it any more. Not the primary; with `force` also when other standbys are to stream from it.
+    /// Removes `node` from the cluster. Its server keeps running and streaming, but pgbaton stops managing it. The
+    /// primary cannot be removed. `force` removes a node even if other standbys stream from it.
     public record UnregisterNode(NodeId node, boolean force) implements Wish {}
 
-    /// Promote `to` after the primary was lost and nothing automatic happens.
+    /// Promotes `to` when the primary is unavailable and no automatic failover takes place.
     public record PromoteStandby(NodeId to) implements Wish {}
 
-    /// Have `node` stream from `upstream` from now on, or from whoever is primary when that is null.
+    /// Makes `node` stream from `upstream`, or from the current primary if that is null.
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
     public record FollowUpstream(NodeId node, @Nullable NodeId upstream) implements Wish {}
 
-    /// Have the agent of `node` do something to its server.
+    /// Makes the agent of `node` perform an action on its server.
     public record ServeNode(NodeId node, ServiceAction action) implements Wish {}
 
-    /// Sort the cluster by `labels`, too, which count before those of its nodes' configuration, and forget the
-    /// `removed` ones that were set so before.
+    /// Sets `labels` on the cluster, overriding those in the nodes' configuration, and deletes the `removed` labels
+    /// that an earlier request set.
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
     public record LabelCluster(Map<String, String> labels, List<String> removed) implements Wish {
 
@@ -144,6 +143,7 @@ public record Request(RequestId id, ClusterId cluster, Asked asked, Wish wish) {
         }
     }
 
-    /// Write the view in force once more: the agent of `node` has read the decision log and found none (rule O5).
+    /// Asks for the current view to be written again, because the agent of `node` found none in the decision log
+    /// (rule O5).
     public record RepeatView(NodeId node) implements Wish {}
 }

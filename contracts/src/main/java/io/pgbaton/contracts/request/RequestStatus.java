@@ -9,8 +9,7 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// How far a request has come, as the failover service answers it over HTTP. `copying` is null unless it is a clone
-/// under way.
+/// The progress of a request, as returned by the failover service's API. `copying` is set only during a clone.
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record RequestStatus(
         RequestId id,
@@ -28,7 +27,7 @@ public record RequestStatus(
         this(id, cluster, state, steps, null);
     }
 
-    /// With how far the clone is that was asked for.
+    /// Returns a copy with the progress of the clone.
     public RequestStatus with(Copying now) {
         return new RequestStatus(id, cluster, state, steps, now);
     }
@@ -40,6 +39,6 @@ public record RequestStatus(
         FAILED
     }
 
-    /// One thing that happened on the way, in words for a person.
+    /// A completed step, as a human-readable message.
     public record Step(Instant at, String text) {}
 }

@@ -2,7 +2,7 @@ package io.pgbaton.contracts.request;
 
 import java.util.Locale;
 
-/// What an operator may have done to a server by itself; repmgr's `node service --action`, and a checkpoint.
+/// An action on a single server: those of repmgr's `node service --action`, and a checkpoint.
 public enum ServiceAction {
     START,
     STOP,
@@ -10,7 +10,7 @@ public enum ServiceAction {
     RELOAD,
     CHECKPOINT;
 
-    /// As it is typed, in lower case.
+    /// Returns the lower-case name used on the command line.
     public String word() {
         return name().toLowerCase(Locale.ROOT);
     }

@@ -1,4 +1,4 @@
-/// What an operator asks for, and how far it has come.
+/// Operator requests and their status.
 @NullMarked
 package io.pgbaton.contracts.request;
 

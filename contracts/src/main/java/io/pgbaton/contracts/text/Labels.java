@@ -8,22 +8,23 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
-/// What people sort clusters by: `team=payments, tier=1`. Names can stand in a metric, values anywhere.
+/// Labels for grouping and filtering clusters, such as `team=payments, tier=1`. Names are valid metric labels, and
+/// values need no escaping.
 public final class Labels {
 
-    /// What is one, for a person.
-    public static final String RULE = "at most 16 of name=value with commas between them, such as"
-            + " team=payments, tier=1; a name has a-z, 0-9 and _, and is not cluster, node or location";
+    /// The syntax, as text for error messages.
+    public static final String RULE = "at most 16 comma-separated name=value pairs, such as"
+            + " team=payments, tier=1; a name consists of a-z, 0-9 and _, and must not be cluster, node or location";
 
     private static final int MOST = 16;
     private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9_]{0,30}");
     private static final Pattern VALUE = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._/@+-]{0,62}");
-    /// What a cluster or node has anyway: a filter could not tell them apart.
+    /// Built-in attributes, which a filter could not distinguish from labels of the same name.
     private static final Set<String> TAKEN = Set.of("cluster", "node", "location");
 
     private Labels() {}
 
-    /// Throws `IllegalArgumentException` that says what would be right.
+    /// Throws `IllegalArgumentException` with [#RULE] if the text is invalid.
     public static Map<String, String> parse(String text) {
         NavigableMap<String, String> labels = new TreeMap<>();
         for (String item : text.isBlank() ? new String[0] : text.split(",", -1)) {
@@ -37,7 +38,7 @@ public final class Labels {
         return Collections.unmodifiableSortedMap(labels);
     }
 
-    /// Those of a foreign record that are labels, by name.
+    /// Returns the valid labels of an untrusted record, sorted by name.
     public static Map<String, String> of(Map<String, String> said) {
         NavigableMap<String, String> labels = new TreeMap<>();
         said.forEach((name, value) -> {
@@ -52,7 +53,7 @@ public final class Labels {
         return NAME.matcher(name).matches() && VALUE.matcher(value).matches() && !TAKEN.contains(name);
     }
 
-    /// What several nodes have between them: where they disagree, the last one counts.
+    /// Merges sets of labels. Later sets take precedence.
     public static Map<String, String> merged(Collection<Map<String, String>> ofNodes) {
         NavigableMap<String, String> labels = new TreeMap<>();
         ofNodes.forEach(labels::putAll);

@@ -2,13 +2,13 @@ package io.pgbaton.contracts.text;
 
 import java.util.Locale;
 
-/// What a server, a backup tool or a person wrote somewhere, without what a terminal, a log or a mail would obey: an
-/// escape sequence could repaint the screen, a line break could pass for a line of its own.
+/// Makes untrusted text safe for terminals, logs and e-mail. Otherwise an escape sequence could redraw the screen,
+/// and a line break could forge a log line.
 public final class PrintableText {
 
     private PrintableText() {}
 
-    /// White space becomes a space, any other control character its number: `\x1b`.
+    /// Replaces control whitespace with a space, and other control characters with an escape such as `\x1b`.
     public static String of(String text) {
         int letter;
         for (int at = 0; at < text.length(); at += Character.charCount(letter)) {
@@ -22,7 +22,7 @@ public final class PrintableText {
         return text;
     }
 
-    /// No more than `longest` characters, with an ellipsis where something is missing.
+    /// Truncates text to `maxLength` characters, ending with an ellipsis if it was cut.
     public static String shortened(String text, int longest) {
         if (text.length() <= longest) {
             return text;
@@ -31,8 +31,7 @@ public final class PrintableText {
         return text.substring(0, Character.isHighSurrogate(text.charAt(end - 1)) ? end - 1 : end) + "…";
     }
 
-    /// Control characters, separators of lines, those that turn the direction of what follows, and half characters,
-    /// which no encoding can write.
+    /// Whether this is a control character, a line separator, a bidirectional override or an unpaired surrogate.
     private static boolean isObeyed(int letter) {
         return Character.isISOControl(letter)
                 || (letter >= 0x2028 && letter <= 0x202e)

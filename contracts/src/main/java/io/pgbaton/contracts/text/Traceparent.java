@@ -7,21 +7,21 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// A trace, and the span in it that others belong under, as W3C's Trace Context writes them:
-/// `00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-01`. `trace` has 32 digits of hexadecimal, `span` 16.
+/// A trace and its parent span in the W3C Trace Context format:
+/// `00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-01`. `trace` has 32 hexadecimal digits and `span` has 16.
 public record Traceparent(String trace, String span) {
 
-    /// What it is called in a view, in an event's data and in CloudEvents.
+    /// The field name in views, event data and CloudEvents.
     public static final String NAME = "traceparent";
 
     private static final Pattern FORM = Pattern.compile("00-([0-9a-f]{32})-([0-9a-f]{16})-[0-9a-f]{2}");
 
-    /// The same one for the same `occurrence`: who takes a decision again after a lost answer begins no other trace.
+    /// Derives the IDs from `occurrence`, so that a retried decision continues the same trace.
     public static Traceparent of(String occurrence) {
         return new Traceparent(digits(occurrence), digits(occurrence + "|span").substring(0, 16));
     }
 
-    /// Empty for what is none.
+    /// Returns empty if the text is null or invalid.
     public static Optional<Traceparent> parse(@Nullable String text) {
         if (text == null) {
             return Optional.empty();
@@ -30,7 +30,7 @@ public record Traceparent(String trace, String span) {
         return form.matches() ? Optional.of(new Traceparent(form.group(1), form.group(2))) : Optional.empty();
     }
 
-    /// A span of this trace under the one named here: the same id for the same name.
+    /// Returns the ID of a child span. The same name always gives the same ID.
     public String child(String name) {
         return digits(trace + "|" + name).substring(0, 16);
     }

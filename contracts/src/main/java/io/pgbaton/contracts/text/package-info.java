@@ -1,4 +1,4 @@
-/// Words of others, made fit to be shown.
+/// Parsing and sanitizing of text from untrusted sources.
 @NullMarked
 package io.pgbaton.contracts.text;
 

@@ -5,12 +5,12 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// How a server is doing in the long run: its disks, what holds its log back, what its archive and its
-/// transactions are like, and the settings that all servers of a cluster should have in common.
+/// Long-term health data of a server: disk space, WAL retention, archiving, transaction age, and the settings that
+/// should match on all servers of a cluster.
 ///
-/// `slots` are those that hold back most, at most [#MOST_SLOTS]. `archiveFailedAt` is the segment on which
-/// `archive_command` fails, null while it works or there is none. `settings` are those of [#SETTINGS] that the
-/// server has, as `pg_settings.setting` shows them.
+/// `slots` are the slots that retain the most WAL, at most [#MOST_SLOTS]. `archiveFailedAt` is the segment on which
+/// `archive_command` is failing, or null. `settings` holds the server's values of [#SETTINGS], as shown by
+/// `pg_settings.setting`.
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record ServerVitals(
         List<Volume> volumes,
@@ -21,8 +21,8 @@ public record ServerVitals(
 
     public static final int MOST_SLOTS = 8;
 
-    /// A standby with less of some of them replays no more; clients miss others after a failover; `pg_rewind`
-    /// needs the rest. `recovery_min_apply_delay` tells who is late on purpose.
+    /// Some of these stop WAL replay if they are lower on a standby, some affect clients after a failover, and the
+    /// rest are needed by `pg_rewind`. `recovery_min_apply_delay` identifies intentionally delayed standbys.
     public static final List<String> SETTINGS = List.of(
             "archive_mode",
             "data_checksums",
@@ -44,15 +44,14 @@ public record ServerVitals(
         settings = settings == null ? Map.of() : Map.copyOf(settings);
     }
 
-    /// A file system of the server: what it holds (`data`, or `pg_wal` where that has one of its own), and its
-    /// bytes.
+    /// A file system, with its free and total bytes. `holds` is `data`, or `pg_wal` if that is on a separate one.
     public record Volume(String holds, long free, long size) {}
 
-    /// A replication slot and the bytes of log that it holds back; `active` while somebody uses it.
+    /// A replication slot, the bytes of WAL that it retains, and whether it is in use.
     public record Slot(String name, long retained, boolean active) {}
 
-    /// How many transactions ago the oldest one was that is not frozen yet (or multixact, whichever is more):
-    /// at two thousand million the server takes no more writes. And how long ago, in milliseconds, the oldest
-    /// transaction was prepared that is neither committed nor rolled back; 0 without one.
+    /// `transactions` is the age of the oldest unfrozen transaction ID or multixact ID, whichever is greater;
+    /// PostgreSQL stops accepting writes at about two billion. `preparedMillis` is the age of the oldest prepared
+    /// transaction, or 0 if there is none.
     public record Ages(long transactions, long preparedMillis) {}
 }

@@ -1,4 +1,4 @@
-/// What a server's agent measures that matters within hours or days, and to no decision about its role.
+/// Server measurements that matter over hours or days and do not affect failover decisions.
 @NullMarked
 package io.pgbaton.contracts.vitals;
 

@@ -4,13 +4,13 @@ import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
 
-/// What somebody may do who has logged in; each may do all that those before it may.
+/// The role of an authenticated user. Each role includes the permissions of the roles before it.
 public enum AccessRole {
-    /// Look.
+    /// Read-only access.
     VIEWER,
-    /// Change what can be taken back, and loses nothing: switchover, pause, clone, rejoin, silence.
+    /// Reversible actions that lose no data: switchover, pause, clone, rejoin and silence.
     OPERATOR,
-    /// Everything.
+    /// Full access.
     ADMIN;
 
     public boolean includes(AccessRole needed) {

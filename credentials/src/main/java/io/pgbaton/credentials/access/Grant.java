@@ -6,34 +6,33 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// What one person may do, and with which clusters: `clusters` are names in which `*` stands for anything, with
-/// commas between them, such as `orders-*,billing`. In place of a name there may be labels that a cluster has to
-/// have, such as `team=payments&tier=1`.
+/// A user's role on a set of clusters. `clusters` is a comma-separated list of name patterns with `*` as a
+/// wildcard, such as `orders-*,billing`, or of label selectors, such as `team=payments&tier=1`.
 public record Grant(AccessRole role, String clusters) {
 
-    /// Without `/`: it stands in the address of a certificate.
+    /// Excludes `/`, because the grant is part of a certificate's URI.
     private static final String LABEL = "[a-z][a-z0-9_]*=[A-Za-z0-9][A-Za-z0-9._@+-]*";
     private static final String ONE = "([a-z0-9_*-]+|" + LABEL + "(&" + LABEL + ")*)";
     private static final Pattern ALLOWED = Pattern.compile(ONE + "(," + ONE + ")*");
 
     public Grant {
         if (!ALLOWED.matcher(clusters).matches()) {
-            throw new IllegalArgumentException("\"" + clusters
-                    + "\" names no clusters: write such as orders, orders-*, team=payments or orders-*,billing");
+            throw new IllegalArgumentException("invalid cluster selector \"" + clusters
+                    + "\": use a form such as orders, orders-*, team=payments or orders-*,billing");
         }
     }
 
-    /// Of everything.
+    /// Returns a grant for all clusters.
     public static Grant everywhere(AccessRole role) {
         return new Grant(role, "*");
     }
 
-    /// `labels` are those of the cluster that rights go by.
+    /// `labels` are the cluster labels that are used for authorization.
     public boolean allows(AccessRole needed, ClusterId cluster, Map<String, String> labels) {
         return role.includes(needed) && (covers(cluster) || coversBy(labels));
     }
 
-    /// By its name alone.
+    /// Whether a name pattern matches the cluster. Label selectors are ignored.
     public boolean covers(ClusterId cluster) {
         return patterns().stream().anyMatch(pattern -> !isByLabel(pattern) && matches(pattern, cluster.name()));
     }
@@ -50,7 +49,7 @@ public record Grant(AccessRole role, String clusters) {
         return pattern.contains("=");
     }
 
-    /// Whether it is about all clusters, also those that are not there yet; only such a one covers the fleet itself.
+    /// Whether the grant covers all current and future clusters. Only such a grant allows fleet-wide actions.
     public boolean isEverywhere() {
         return patterns().contains("*");
     }

@@ -1,4 +1,4 @@
-/// Who may do what with which clusters.
+/// Roles and per-cluster grants.
 @NullMarked
 package io.pgbaton.credentials.access;
 

@@ -5,22 +5,22 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/// What time it is for Kafka, as its last acknowledgements say. A record counts only when it is taken soon
-/// after it was signed, and the clocks of hosts may be days wrong. Before the first acknowledgement the host's
-/// clock has to do.
+/// Estimates the brokers' time from their latest acknowledgements. A record is valid only if it is appended soon
+/// after it was signed, and host clocks can be off by days. The host's clock is used until the first
+/// acknowledgement.
 public final class BusClock {
 
     private static final String ANYWHERE = "";
 
     private final InstantSource clock;
-    /// By how many milliseconds the brokers are ahead of this host, by partition, by topic, and anywhere.
+    /// Milliseconds by which the brokers are ahead of this host: per partition, per topic and overall.
     private final Map<String, Long> ahead = new ConcurrentHashMap<>();
 
     public BusClock(InstantSource clock) {
         this.clock = clock;
     }
 
-    /// Milliseconds since 1970, by the clock of the broker that leads this partition; null where Kafka chooses
+    /// Returns the Unix time in milliseconds on the partition's leader. `partition` is null if the producer chooses
     /// it.
     public long millis(String topic, @Nullable Integer partition) {
         Long there = partition == null ? null : ahead.get(topic + "-" + partition);
@@ -28,7 +28,7 @@ public final class BusClock {
         return clock.millis() + (by == null ? 0 : by);
     }
 
-    /// A record has just been acknowledged, and was taken at `millis`.
+    /// Records that a record with the append time `millis` has just been acknowledged.
     public void heard(String topic, int partition, long millis) {
         long by = millis - clock.millis();
         ahead.put(topic + "-" + partition, by);

@@ -8,11 +8,11 @@ import java.util.List;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
-/// The two hashes of what a node reports, one for each of its readers. Used by one thread at a time.
+/// Computes and verifies the two HMACs of a node's report, one for each consumer. Not thread-safe.
 final class KeyedHash {
 
     private static final String ALGORITHM = "HmacSHA256";
-    /// Half of it is as good as the whole (RFC 2104, section 5), and a heartbeat is short.
+    /// The HMAC is truncated to half its length (RFC 2104, section 5) to keep heartbeats small.
     private static final int BYTES = 16;
 
     private final Mac mac;
@@ -21,7 +21,7 @@ final class KeyedHash {
         try {
             mac = Mac.getInstance(ALGORITHM);
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException(ALGORITHM + " is part of every Java", e);
+            throw new IllegalStateException(ALGORITHM + " is not available in this JVM", e);
         }
     }
 
@@ -40,7 +40,7 @@ final class KeyedHash {
         return both;
     }
 
-    /// Whether one of `keys`, by which `reader` knows the node, has made its hash.
+    /// Whether the HMAC for `reader` was computed with one of `keys`.
     boolean fits(List<SecretKeySpec> keys, HeartbeatKeys.Reader reader, byte[] signature, List<byte[]> content) {
         if (signature.length != 2 * BYTES) {
             return false;
@@ -60,7 +60,7 @@ final class KeyedHash {
             content.forEach(mac::update);
             return Arrays.copyOf(mac.doFinal(), BYTES);
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("a key of this kind is as good as any", e);
+            throw new IllegalStateException("Failed to initialize the HMAC key", e);
         }
     }
 }

@@ -23,32 +23,32 @@ import java.util.Optional;
 import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
-/// Those whose signatures were found good, each looked at once: whatever others write takes no room here. They
-/// are looked at anew when this part's own credentials change.
+/// Caches verified signers. Failed verifications are not cached, so untrusted input cannot fill memory. The cache
+/// is cleared when this component's credentials change.
 final class KnownSigners {
 
-    /// Clocks of hosts need not agree.
+    /// The tolerance for signatures made before a certificate's start date.
     private static final Duration BEFORE = Duration.ofDays(1);
 
     private final Map<ByteBuffer, Certified> certified = new HashMap<>();
     private final Map<Named, Node> nodes = new HashMap<>();
     private @Nullable Credentials own;
 
-    /// `from` and `to` are when its signatures count, by the time at which Kafka took them: what was signed
-    /// before stays signed, so that a log reads the same for ever.
+    /// A signer whose signatures are valid for append times between `from` and `to`. Using the append time keeps
+    /// old records valid, so that replaying a topic always gives the same result.
     record Certified(Identity identity, PublicKey key, Instant from, Instant to) {
         boolean countsAt(Instant taken) {
             return !taken.isBefore(from) && taken.isBefore(to);
         }
     }
 
-    /// A node by the certificate that its keys go with.
+    /// A node and the serial number of the certificate that its keys are bound to.
     private record Named(String cluster, String node, String certificate) {}
 
-    /// `name` is its address within the fleet; its signatures count until `to`.
+    /// `name` identifies the node within the fleet. Its signatures are valid until `to`.
     record Node(Named named, String name, List<SecretKeySpec> keys, Instant to) {}
 
-    @SuppressWarnings("ReferenceEquality") // each reading makes another one; comparing all of it is for no heartbeat
+    @SuppressWarnings("ReferenceEquality") // every reload creates a new instance, and equals() is too slow per heartbeat
     void under(Credentials now) {
         if (now != own) {
             own = now;
@@ -57,7 +57,7 @@ final class KnownSigners {
         }
     }
 
-    /// Empty when it is no certificate of this fleet.
+    /// Returns empty if this fleet's CA did not issue the certificate.
     Optional<Certified> certified(byte[] der, TrustedAuthorities trusted) {
         ByteBuffer written = ByteBuffer.wrap(der);
         Certified known = certified.get(written);
@@ -91,8 +91,8 @@ final class KnownSigners {
         return revoked.filter(end::isAfter).orElse(end);
     }
 
-    /// The node that a report speaks of, by the keys of `reader`; empty when there can be none. It is known
-    /// from when [#remember] says that its signature was good.
+    /// Returns the node that a report names, with its keys for `reader`, or empty if the name is invalid. The node
+    /// is cached only when [#remember] is called after a successful verification.
     Optional<Node> node(RecordHead head, byte[] certificate, HeartbeatKeys.Reader reader, Credentials now) {
         Named named = new Named(head.cluster(), head.node(), new String(certificate, StandardCharsets.US_ASCII));
         Node known = nodes.get(named);

@@ -8,20 +8,20 @@ import java.io.IOException;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Of whom a record speaks, and of what, without reading the rest into objects: there are tens of thousands of
-/// heartbeats a second. Texts as they are written; empty for what is not there.
+/// The fields of a record that authorization needs, extracted without deserializing it, because there are tens of
+/// thousands of heartbeats per second. Values are verbatim, and empty if absent.
 ///
-/// It is read from exactly where the readers of that topic find it, and each name may stand there once:
-/// otherwise the rights of one text would be judged, and another one be obeyed.
+/// Each field is read from exactly where consumers read it and may occur only once. Otherwise one value could be
+/// authorized and a different one acted on.
 ///
-/// @param type the record's; that of a request's wish; the kind of an event
-/// @param answers whether it is an event that names an operator's request
+/// @param type the record type, the type of a request's `wish`, or the event kind
+/// @param answers whether the record is an event that refers to an operator request
 public record RecordHead(String type, String cluster, String node, boolean answers) {
 
     private static final JsonFactory JSON = new JsonFactory();
     private static final RecordHead OF_NOTHING = new RecordHead("", "", "", false);
 
-    /// Empty for what is no JSON object, or has two heads. Without a value there is nothing to say.
+    /// Returns empty if the value is not a JSON object or has duplicate fields. Only views may have a null value.
     public static Optional<RecordHead> read(Topic topic, byte @Nullable [] json) {
         if (json == null) {
             return topic == Topic.VIEWS ? Optional.of(OF_NOTHING) : Optional.empty();
@@ -39,7 +39,7 @@ public record RecordHead(String type, String cluster, String node, boolean answe
 
     private static final class Draft {
 
-        /// The object within the record that says what it is about; none where the record itself does.
+        /// The name of the nested object that holds the type and node, or null if they are at the top level.
         private final @Nullable String inner;
         private final String typeName;
         private boolean innerSeen;
@@ -57,7 +57,7 @@ public record RecordHead(String type, String cluster, String node, boolean answe
             typeName = topic == Topic.EVENTS ? "kind" : "type";
         }
 
-        /// False when a name stands twice that must not.
+        /// Returns false if a relevant field is duplicated or has the wrong type.
         boolean readsObject(JsonParser parser, boolean outer) throws IOException {
             boolean speaks = outer == (inner == null);
             for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {

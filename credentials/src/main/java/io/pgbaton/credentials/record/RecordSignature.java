@@ -8,13 +8,14 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// A record's header [RecordSigner#HEADER]: version 1, the form of the signature, the stamp, who signs, with
-/// two bytes for the length before it, and the signature; numbers big-endian.
+/// The value of the header [RecordSigner#HEADER]: version 1, the form, the stamp, the signer with a two-byte length
+/// prefix, and the signature. Numbers are big-endian.
 ///
-/// @param signer the certificate in DER; for a [Form#KEYED_HASH] the serial number of the certificate that the
-///     keys go with, in hexadecimal
-/// @param signature for a keyed hash those for the failover service and for the monitor, 16 bytes each
-@SuppressWarnings("ArrayRecordComponent") // bytes on their way, compared by nobody
+/// @param signer the certificate in DER or, for [Form#KEYED_HASH], the hexadecimal serial number of the certificate
+///   that the keys are bound to
+/// @param signature the signature or, for [Form#KEYED_HASH], one 16-byte HMAC each for the failover service and the
+///   monitor
+@SuppressWarnings("ArrayRecordComponent") // never compared
 record RecordSignature(Form form, Stamp stamp, byte[] signer, byte[] signature) {
 
     enum Form {
@@ -35,12 +36,12 @@ record RecordSignature(Form form, Stamp stamp, byte[] signer, byte[] signature) 
     private static final byte VERSION = 1;
     private static final int FIXED = 2 + 3 * Long.BYTES + Short.BYTES;
     private static final int LONGEST = 8_192;
-    /// A key may sign other things too.
+    /// Separates record signatures from other uses of the same key.
     private static final byte[] PURPOSE = "pgbaton record".getBytes(StandardCharsets.US_ASCII);
 
     private static final byte[] NOTHING = {};
 
-    /// What is not signed yet.
+    /// Creates a header without a signature.
     static RecordSignature by(Form form, Stamp stamp, byte[] signer) {
         return new RecordSignature(form, stamp, signer, NOTHING);
     }
@@ -61,7 +62,7 @@ record RecordSignature(Form form, Stamp stamp, byte[] signer, byte[] signature) 
         out.putShort((short) signer.length).put(signer);
     }
 
-    /// Empty for what is none.
+    /// Returns empty if the header is malformed.
     static Optional<RecordSignature> read(byte[] header) {
         if (header.length < FIXED || header.length > LONGEST || header[0] != VERSION) {
             return Optional.empty();
@@ -80,8 +81,8 @@ record RecordSignature(Form form, Stamp stamp, byte[] signer, byte[] signature) 
         return Optional.of(new RecordSignature(form.get(), stamp, signer, signature));
     }
 
-    /// What is signed, part by part: all that a reader goes by. Where it comes to stand in the log is not known
-    /// to its writer.
+    /// Returns the signed content: everything that a consumer relies on, except the offset, which the producer does
+    /// not know.
     List<byte[]> content(String topic, byte @Nullable [] key, byte @Nullable [] value) {
         byte[] name = topic.getBytes(StandardCharsets.UTF_8);
         ByteBuffer out = ByteBuffer.allocate(

@@ -13,11 +13,10 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/// Signs what one producer writes to the bus. Each producer has one of its own: only then do its records come
-/// in the order of their numbers.
+/// Signs the records of one producer. Producers must not share a signer, or records would arrive out of sequence.
 public final class RecordSigner {
 
-    /// The name of the header that a signature stands in.
+    /// The name of the Kafka header that holds the signature.
     public static final String HEADER = "pgbaton-signature";
 
     private final LiveCredentials credentials;
@@ -30,7 +29,7 @@ public final class RecordSigner {
         this.clock = clock;
     }
 
-    /// The header's value; `partition` is null where Kafka chooses it.
+    /// Returns the header value. `partition` is null if the producer chooses it.
     public byte[] sign(String topic, @Nullable Integer partition, byte @Nullable [] key, byte @Nullable [] value) {
         Credentials now = credentials.current();
         ReplayWatch.Stamp stamp = new ReplayWatch.Stamp(run, numbers.incrementAndGet(), clock.millis(topic, partition));
@@ -58,7 +57,7 @@ public final class RecordSigner {
             return bare.with(CertificateSignature.of(own.key(), bare.content(topic, key, value)))
                     .written();
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("a key that was tried when it was read signs nothing now", e);
+            throw new IllegalStateException("Failed to sign with a previously validated key", e);
         }
     }
 }

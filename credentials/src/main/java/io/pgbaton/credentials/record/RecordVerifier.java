@@ -21,9 +21,8 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// Tells which records one consumer may see (rule D3). It is asked before anything else looks at them: of
-/// decisions, the first one in the log that is signed well wins (rule O4). Used by one thread, as a consumer
-/// is.
+/// Decides which records one consumer may see (rule D3). It runs before any other processing, so the first validly
+/// signed decision in the log wins (rule O4). Not thread-safe.
 public final class RecordVerifier {
 
     private static final Map<String, Topic> TOPICS =
@@ -48,14 +47,15 @@ public final class RecordVerifier {
         this.replays = new ReplayWatch(clock);
     }
 
-    /// Whether a reader may see it. What is wrong with it is told to the listener either way.
+    /// Whether the consumer may see the record. Violations are reported to the listener even if the record is
+    /// accepted.
     public boolean accepts(SignedRecord record) {
         return accepts(record, record.appended());
     }
 
-    /// The same for one whose time is its writer's word, since the topic is set wrongly: who was revoked would say
-    /// that it was before. So its signer has to count now. Not so for decisions and views, which stay in force when
-    /// their key is replaced: without them no lease would be held.
+    /// Like [#accepts(SignedRecord)], for a misconfigured topic whose timestamps are set by the producer. A revoked
+    /// signer could backdate its records, so the signer must be valid at the current time. Decisions and views are
+    /// exempt: they must stay valid after a key rotation, or no lease could be held.
     public boolean acceptsSelfDated(SignedRecord record) {
         Topic topic = TOPICS.get(record.topic());
         Instant now = Instant.ofEpochMilli(clock.millis(record.topic(), record.partition()));
@@ -63,7 +63,7 @@ public final class RecordVerifier {
         return accepts(record, stands ? record.appended() : now);
     }
 
-    /// `at` is when its signer has to count.
+    /// `at` is the time at which the signer must be valid.
     private boolean accepts(SignedRecord record, Instant at) {
         String cluster = record.key() == null ? "" : new String(record.key(), StandardCharsets.UTF_8);
         SignatureRules.Mode mode = rules.of(cluster);
@@ -80,7 +80,7 @@ public final class RecordVerifier {
         return !dropped;
     }
 
-    /// Whoever writes such records chooses what stands in them.
+    /// The sender of an invalid record controls its content.
     private static String shown(String foreign) {
         return PrintableText.shortened(PrintableText.of(foreign), LONGEST_SHOWN);
     }
@@ -89,7 +89,7 @@ public final class RecordVerifier {
 
     private @Nullable Wrong wrong(SignedRecord record, Instant at) {
         if (record.signature() == null) {
-            return new Wrong(Reason.UNSIGNED, "it has no signature");
+            return new Wrong(Reason.UNSIGNED, "the record has no signature");
         }
         try {
             Topic topic = TOPICS.get(record.topic());
@@ -98,7 +98,7 @@ public final class RecordVerifier {
                     ? null
                     : RecordHead.read(topic, record.value()).orElse(null);
             if (topic == null || signature == null || head == null) {
-                return new Wrong(Reason.MALFORMED, "it cannot be read as a signed record");
+                return new Wrong(Reason.MALFORMED, "the record or its signature is malformed");
             }
             Credentials now = credentials.current();
             signers.under(now);
@@ -108,15 +108,15 @@ public final class RecordVerifier {
                     wrongSigner(record, signature, who -> SpeakingRights.mayWrite(who, topic, head), now, at);
             };
         } catch (RuntimeException e) {
-            // Kafka's client would go on with the record as if nobody had looked at it
-            return new Wrong(Reason.MALFORMED, "it cannot be read as a signed record: " + e);
+            // after an exception, the Kafka client would deliver the record unverified
+            return new Wrong(Reason.MALFORMED, "the record or its signature is malformed: " + e);
         }
     }
 
     private @Nullable Wrong wrongReport(
             SignedRecord record, RecordSignature signature, RecordHead head, Credentials now, Instant at) {
         if (!record.topic().equals(Topic.HEARTBEATS.topicName()) || !SpeakingRights.isReport(head)) {
-            return new Wrong(Reason.NOT_ENTITLED, "only what a node reports is signed without a certificate");
+            return new Wrong(Reason.NOT_ENTITLED, "only node reports may be signed without a certificate");
         }
         HeartbeatKeys.Reader reader = now.identity() instanceof Identity.Service(String _, Identity.Kind kind, String _)
                         && kind == Identity.Kind.MONITOR
@@ -126,7 +126,7 @@ public final class RecordVerifier {
                 signers.node(head, signature.signer(), reader, now).orElse(null);
         List<byte[]> content = signature.content(record.topic(), record.key(), record.value());
         if (node == null || !hash.fits(node.keys(), reader, signature.signature(), content)) {
-            return new Wrong(Reason.FORGED, "the signature is not that of " + of(head));
+            return new Wrong(Reason.FORGED, "the signature does not match the key of " + of(head));
         }
         signers.remember(node);
         return at.isBefore(node.to())
@@ -143,18 +143,18 @@ public final class RecordVerifier {
         KnownSigners.Certified signer =
                 signers.certified(signature.signer(), now.trusted()).orElse(null);
         if (signer == null || !signer.identity().fleet().equals(now.identity().fleet())) {
-            return new Wrong(Reason.UNTRUSTED, "its signer has no certificate of this fleet");
+            return new Wrong(Reason.UNTRUSTED, "the signer's certificate was not issued by this fleet's CA");
         }
         Identity who = signer.identity();
         if (!signer.countsAt(at)) {
             return new Wrong(
                     Reason.UNTRUSTED,
-                    "the certificate of " + who.uri() + " is over or revoked: it counts from " + signer.from() + " to "
+                    "the certificate of " + who.uri() + " is expired or revoked: it is valid only from " + signer.from() + " to "
                             + signer.to());
         }
-        // what costs least comes first: who floods the bus must not keep its readers busy with his signatures
+        // cheap checks come first, so that flooding a topic cannot keep consumers busy verifying signatures
         if (!mayWrite.test(who)) {
-            return new Wrong(Reason.NOT_ENTITLED, who.uri() + " has no business writing such a record there");
+            return new Wrong(Reason.NOT_ENTITLED, who.uri() + " is not authorized to write this record to this topic");
         }
         if (!ReplayWatch.isInTime(
                 record.topic(), signature.stamp().millis(), record.appended().toEpochMilli())) {
@@ -162,7 +162,7 @@ public final class RecordVerifier {
         }
         return isSignedBy(signer.key(), signature, record)
                 ? wrongTime(record, who.uri(), signature.stamp())
-                : new Wrong(Reason.FORGED, "the signature is not that of " + who.uri());
+                : new Wrong(Reason.FORGED, "the signature does not match the key of " + who.uri());
     }
 
     private @Nullable Wrong wrongTime(SignedRecord record, String speaker, ReplayWatch.Stamp stamp) {
@@ -170,12 +170,12 @@ public final class RecordVerifier {
         if (reason.isEmpty()) {
             return null;
         }
-        return new Wrong(reason.get(), reason.get() == Reason.REPLAYED ? "it was written before" : late(record, stamp));
+        return new Wrong(reason.get(), reason.get() == Reason.REPLAYED ? "the record is a duplicate of an earlier one" : late(record, stamp));
     }
 
     private static String late(SignedRecord record, ReplayWatch.Stamp stamp) {
-        return "it was signed " + (record.appended().toEpochMilli() - stamp.millis()) / 1_000
-                + " s before Kafka took it: somebody kept it, or its writer's clock was wrong";
+        return "the record was signed " + (record.appended().toEpochMilli() - stamp.millis()) / 1_000
+                + " s before Kafka appended it: it was replayed, or the sender's clock was wrong";
     }
 
     private static boolean isSignedBy(PublicKey key, RecordSignature found, SignedRecord record) {

@@ -2,23 +2,23 @@ package io.pgbaton.credentials.record;
 
 import java.util.Locale;
 
-/// A record that was not signed well: where it stood, under which key, and what was wrong. `dropped` tells whether it
-/// was kept from its reader ([SignatureRules]).
+/// A record that failed signature verification, with its topic, its key and the reason. `dropped` is true if it was
+/// withheld from the consumer ([SignatureRules]).
 public record RefusedRecord(String topic, String cluster, Reason reason, String details, boolean dropped) {
 
     public enum Reason {
         UNSIGNED,
-        /// The header is none of ours, or what it signs is no record.
+        /// The signature header or the record cannot be parsed.
         MALFORMED,
-        /// Its certificate is of another fleet, over, or revoked.
+        /// The certificate is from another fleet, expired or revoked.
         UNTRUSTED,
-        /// The signature does not fit the record.
+        /// The signature does not match the record.
         FORGED,
-        /// Somebody signed what another one has to say.
+        /// The signer is not authorized to write this record.
         NOT_ENTITLED,
-        /// It was signed long before Kafka took it: somebody kept it, or its writer's clock was wrong.
+        /// The record was signed long before Kafka appended it: it was replayed, or the sender's clock was wrong.
         OUTDATED,
-        /// It was written before, and is there again.
+        /// The record is a duplicate of an earlier one.
         REPLAYED;
 
         public String word() {

@@ -6,17 +6,17 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/// Knows a record that somebody has written again (rule D3). Who claims once more what a dead primary claimed
-/// keeps nobody from replacing it, and a view of old is nobody's first one.
+/// Detects replayed records (rule D3). A replayed claim of a failed primary must not block a failover, and a
+/// replayed view must not become a consumer's first view.
 ///
-/// A record counts when Kafka took it soon after it was signed, and once. Both follow from the log alone, so
-/// that all its readers judge alike. One watch is for one reader, used by one thread: who goes back in a log
-/// finds everything again as it was.
+/// A record is valid if Kafka appended it soon after it was signed and it has not been seen before. Both conditions
+/// depend only on the topic's content, so all consumers reach the same result. Each consumer needs its own
+/// detector, which resets when the consumer seeks backward. Not thread-safe.
 public final class ReplayWatch {
 
-    /// Longer than a producer tries, and no longer than a new owner reads heartbeats back (rule O1).
+    /// Longer than a producer retries, and no longer than a new partition owner rereads heartbeats (rule O1).
     public static final Duration IN_TIME = Duration.ofSeconds(15);
-    /// Events may wait a minute for Kafka. They have ids.
+    /// Events can be queued for a minute while Kafka is unavailable. They are deduplicated by ID.
     private static final Duration EVENT_IN_TIME = Duration.ofMinutes(2);
 
     private static final int REMEMBERED = Long.SIZE;
@@ -28,15 +28,14 @@ public final class ReplayWatch {
         this.clock = clock;
     }
 
-    /// When a record was signed: the how-manieth of which producer, `run`, and at how many milliseconds since
-    /// 1970 by Kafka's clock ([BusClock]).
+    /// A signature's producer ID, sequence number and Unix time in milliseconds by the broker's clock ([BusClock]).
     public record Stamp(long run, long number, long millis) {}
 
     private record Log(String topic, int partition) {}
 
     private record Speaker(String name, long run) {}
 
-    /// Why a record that `speaker` has signed does not count; empty when it does. It was heard then.
+    /// Returns why a record signed by `sender` is rejected. Otherwise marks it as seen and returns empty.
     public Optional<RefusedRecord.Reason> problem(SignedRecord record, String speaker, Stamp stamp) {
         Heard heard = logs.computeIfAbsent(new Log(record.topic(), record.partition()), _ -> new Heard());
         long taken = record.appended().toEpochMilli();
@@ -51,7 +50,7 @@ public final class ReplayWatch {
                 : Optional.of(RefusedRecord.Reason.REPLAYED);
     }
 
-    /// Whether Kafka took a record soon enough after it was signed; both in milliseconds since 1970.
+    /// Whether Kafka appended a record soon enough after it was signed. Both times are Unix milliseconds.
     public static boolean isInTime(String topic, long signed, long taken) {
         return Math.abs(taken - signed) <= patience(topic).toMillis();
     }
@@ -62,7 +61,7 @@ public final class ReplayWatch {
                 : IN_TIME;
     }
 
-    /// What was heard of one log.
+    /// The records seen in one partition.
     private static final class Heard {
 
         private static final long NEVER = -1;
@@ -73,7 +72,7 @@ public final class ReplayWatch {
         private long began = NEVER;
         private long swept;
 
-        /// What is being written `now` stands behind all that its reader has to know.
+        /// Tracks the read position. No read start is kept if the consumer starts at offset 0 or at the live end.
         void at(long next, long taken, long now) {
             if (next <= offset || offset == NEVER) {
                 speakers.clear();
@@ -86,8 +85,8 @@ public final class ReplayWatch {
             }
         }
 
-        /// The decision log is read from somewhere in its middle, and what is signed earlier may be there for
-        /// the second time. Everything in force comes again (rule O5).
+        /// The decision log is read from the middle, so a record signed before the read start may be a duplicate.
+        /// It is safe to reject, because current views and commands are written again (rule O5).
         boolean isFromBefore(Stamp stamp, long taken) {
             return began != NEVER && stamp.millis() < began && taken >= began && taken - began <= IN_TIME.toMillis();
         }
@@ -99,12 +98,12 @@ public final class ReplayWatch {
         }
     }
 
-    /// Which of the last numbers of one producer were heard: threads may overtake one another between signing
-    /// and sending.
+    /// A sliding window over one producer's sequence numbers, which threads can reorder between signing and
+    /// sending.
     private static final class Numbers {
 
         private long highest;
-        /// The lowest bit is [#highest]'s.
+        /// A bitmap whose lowest bit represents [#highest].
         private long heard;
         private long last;
 

@@ -6,16 +6,16 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/// What becomes of records that are not signed well, for each cluster: so a fleet that runs can be given keys one
-/// cluster after the other.
+/// How to handle records without a valid signature. The mode is set per cluster, so that signing can be enabled in
+/// a running fleet one cluster at a time.
 public record SignatureRules(Mode usual, Map<String, Mode> clusters) {
 
     public enum Mode {
-        /// Signatures are not looked at.
+        /// Signatures are not checked.
         OFF,
-        /// Records count as they are; what is wrong with them is counted and said.
+        /// Invalid records are accepted, but counted and logged.
         WARN,
-        /// Only what is signed well counts.
+        /// Invalid records are dropped.
         REQUIRE
     }
 
@@ -27,8 +27,8 @@ public record SignatureRules(Mode usual, Map<String, Mode> clusters) {
         return new SignatureRules(mode, Map.of());
     }
 
-    /// `require`, or `require, orders=warn, billing=off`. Throws `IllegalArgumentException` with a line that says what
-    /// is expected.
+    /// Parses text such as `require` or `require, orders=warn, billing=off`. Throws `IllegalArgumentException` with
+    /// a one-line message if it is invalid.
     public static SignatureRules parse(String text) {
         Mode usual = Mode.REQUIRE;
         Map<String, Mode> clusters = new HashMap<>();
@@ -50,7 +50,7 @@ public record SignatureRules(Mode usual, Map<String, Mode> clusters) {
                 .orElseThrow(
                         () -> new IllegalArgumentException(
                                 "\"" + text
-                                        + "\": off, warn or require is expected, and for single clusters such as \"require, orders=warn\""));
+                                        + "\": expected off, warn or require, optionally with per-cluster modes such as \"require, orders=warn\""));
     }
 
     public Mode of(String cluster) {

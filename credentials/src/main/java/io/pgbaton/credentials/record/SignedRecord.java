@@ -3,9 +3,9 @@ package io.pgbaton.credentials.record;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/// A record as it was read from the bus. `appended` is when the broker took it, by its clock; `signature` is the header
-/// [RecordSigner#HEADER], null without.
-@SuppressWarnings("ArrayRecordComponent") // bytes as Kafka has them; never compared
+/// A record as read from Kafka. `appended` is the broker's append time. `signature` is the value of the header
+/// [RecordSigner#HEADER], or null if there is none.
+@SuppressWarnings("ArrayRecordComponent") // never compared
 public record SignedRecord(
         String topic,
         int partition,

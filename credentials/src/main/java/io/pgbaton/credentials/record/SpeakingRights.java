@@ -7,13 +7,14 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Who may say what on the bus (rule D3). A node speaks for itself alone; decisions are the failover service's.
+/// Defines which component may publish which records (rule D3). A node may publish only about itself, and only the
+/// failover service may publish decisions.
 public final class SpeakingRights {
 
     private static final Set<String> REPORTS = Set.of("heartbeat", "node", "freeze-answer", "view-offer");
     private static final String CLAIM = "claim";
 
-    /// What agents see of their own node. All else is told by who decides.
+    /// The events that an agent may publish about its own node.
     private static final Set<String> OF_AGENTS = names(
             EventKind.AGENT_START,
             EventKind.AGENT_SHUTDOWN,
@@ -39,8 +40,8 @@ public final class SpeakingRights {
             EventKind.SIGNATURE_REFUSED,
             EventKind.CONFIG_INSECURE);
 
-    /// What each service may tell of itself. Who was enrolled or revoked, and which key replaced, the failover
-    /// service tells, for the authority.
+    /// The events that every service may publish. The failover service publishes the CA's events: enrollment,
+    /// revocation and key rotation.
     private static final Set<String> OF_SERVICES = names(
             EventKind.ACCESS_GRANTED, EventKind.ACCESS_DENIED, EventKind.SIGNATURE_REFUSED, EventKind.CONFIG_INSECURE);
     private static final Set<String> OF_MONITOR =
@@ -66,23 +67,23 @@ public final class SpeakingRights {
                     case MONITOR -> topic == Topic.EVENTS && (tells(OF_SERVICES, record) || tells(OF_MONITOR, record));
                     case NOTIFIER ->
                         topic == Topic.DEAD_LETTERS
-                                // who takes an incident on may do so for the failover, too
+                                // acknowledging an incident can also acknowledge the failover
                                 || (topic == Topic.REQUESTS && record.type().equals("acknowledge"))
                                 || (topic == Topic.EVENTS
                                         && (tells(OF_SERVICES, record)
-                                                // names the request that the undelivered event was about
+                                                // may refer to the request of the undelivered event
                                                 || OF_NOTIFIER.contains(record.type())));
                 };
             case Identity.Server _, Identity.Person _ -> false;
         };
     }
 
-    /// An event that names a request answers it: that is for who carries it out.
+    /// An event that refers to a request is a response to it, which only the failover service may send.
     private static boolean tells(Set<String> kinds, RecordHead event) {
         return !event.answers() && kinds.contains(event.type());
     }
 
-    /// Whether it is what a node says of itself, on the topic of heartbeats.
+    /// Whether the record is a node's report on the heartbeat topic.
     static boolean isReport(RecordHead record) {
         return REPORTS.contains(record.type());
     }
@@ -97,7 +98,7 @@ public final class SpeakingRights {
         };
     }
 
-    /// It neither claims nor beats for anybody.
+    /// The failover service may not publish claims or heartbeats on behalf of a node.
     private static boolean isDeciding(Topic topic, RecordHead record) {
         return switch (topic) {
             case HEARTBEATS -> record.type().equals("marker");

@@ -1,5 +1,4 @@
-/// How records on the bus are signed, and whose signature counts for what. What is not signed well is dropped before
-/// any rule of the protocol looks at it.
+/// Signing and verification of Kafka records. Invalid records are dropped before any protocol rule processes them.
 @NullMarked
 package io.pgbaton.credentials.record;
 

@@ -10,10 +10,10 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/// The names and addresses that a certificate is good for as a TLS server's.
+/// The host names and IP addresses in a TLS server certificate.
 public final class CertificateHosts {
 
-    /// What every host calls itself: many certificates have them, and none is told from another by them.
+    /// The loopback names, which appear in many certificates and belong to no particular identity.
     public static final List<String> LOCAL = List.of("localhost", "127.0.0.1", "0:0:0:0:0:0:0:1");
 
     private static final Pattern ADDRESS = Pattern.compile("[0-9.]+|[0-9a-fA-F.]*:[0-9a-fA-F:.]*");
@@ -23,26 +23,26 @@ public final class CertificateHosts {
 
     private CertificateHosts() {}
 
-    /// A numeric address, and no name.
+    /// Whether `host` is an IP address literal.
     public static boolean isAddress(String host) {
         return ADDRESS.matcher(host).matches();
     }
 
-    /// What no other host is reached by, and listens at. An IPv6 address may stand in brackets.
+    /// Whether `host` is a loopback name or address. An IPv6 address may be in brackets.
     public static boolean isLoopback(String host) {
         return host.equals("localhost") || host.matches("127\\.[0-9.]+") || host.equals("::1") || host.equals("[::1]");
     }
 
-    /// An address can be written in many ways, and a name in capitals: this is the one by which they are compared.
+    /// Normalizes an address or host name for comparison.
     public static String canonical(String host) {
         try {
             return isAddress(host) ? InetAddress.ofLiteral(host).getHostAddress() : host.toLowerCase(Locale.ROOT);
         } catch (IllegalArgumentException _) {
-            return host; // only looks like one
+            return host; // not a valid address after all
         }
     }
 
-    /// Whether it can stand in a certificate: one host, and no wildcard.
+    /// Whether `host` is a single host name or address, without wildcards.
     public static boolean isHost(String host) {
         return isAddress(host) || NAME.matcher(host).matches();
     }
@@ -60,7 +60,8 @@ public final class CertificateHosts {
         }
     }
 
-    /// In `pattern` a `*` stands for anything, also for several labels: `*.db.example.org`, `10.0.3.*`.
+    /// Matches a host against a pattern such as `*.db.example.org` or `10.0.3.*`. A `*` can span several DNS
+    /// labels.
     public static boolean fits(String pattern, String host) {
         String expression = "\\Q" + pattern.replace("*", "\\E.*\\Q") + "\\E";
         return canonical(pattern).equals(canonical(host))

@@ -18,27 +18,27 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Gets from the failover service what the folder of this part should hold now.
+/// Fetches a component's current credentials from the failover service.
 public record CredentialsFetch(LiveCredentials credentials, InstantSource clock) {
 
     private record NewPair(CredentialsFolder.KeyFiles files, KeyPair keys) {}
 
-    /// Whom to trust and what to sign heartbeats with; with `renew` new keys and certificates, too. Answers
-    /// what went wrong.
+    /// Updates the trust material and heartbeat keys and, if `renew` is set, the keys and certificates. Returns an
+    /// error message on failure.
     public Optional<String> run(boolean renew) {
         CredentialsFolder folder = credentials.folder();
         if (!Files.exists(folder.issuer())) {
             return Optional.of(
-                    folder.issuer() + " is missing: it says where the failover service is that renews these files");
+                    folder.issuer() + " is missing: it must contain the URL of the failover service that renews these credentials");
         }
-        // for a moment there are two agents, while one takes over from the other
+        // two agents run briefly during a handover
         try (FileChannel file = PrivateFile.openLock(folder.path().resolve("renewal.lock"));
                 FileLock lock = file.tryLock()) {
             return lock == null ? Optional.empty() : run(folder, renew);
         } catch (OverlappingFileLockException _) {
             return Optional.empty();
         } catch (IOException e) {
-            return Optional.of("the files in " + folder.path() + " cannot be renewed: " + e);
+            return Optional.of("failed to renew the credentials in " + folder.path() + ": " + e);
         }
     }
 
@@ -52,8 +52,8 @@ public record CredentialsFetch(LiveCredentials credentials, InstantSource clock)
         return switch (new IssuerClient(issuer, credentials.trustManager())
                 .renew(RenewalRequest.of(now.tls(), clock.millis(), requests))) {
             case IssuerClient.Answered(IssuedCredentials issued) -> take(folder, now, pairs, issued);
-            case IssuerClient.Refused(String why) -> Optional.of("the failover service refuses: " + why);
-            case IssuerClient.Away(String why) -> Optional.of("the failover service does not answer: " + why);
+            case IssuerClient.Refused(String why) -> Optional.of("the failover service rejected the request: " + why);
+            case IssuerClient.Away(String why) -> Optional.of("the failover service is unreachable: " + why);
         };
     }
 
@@ -72,8 +72,8 @@ public record CredentialsFetch(LiveCredentials credentials, InstantSource clock)
         try {
             List<X509Certificate> authorities = IssuedCredentials.read(issued.authorities());
             if (authorities.stream().noneMatch(now.trusted().authorities()::contains)) {
-                return Optional.of("the failover service trusts none of the authorities in " + folder.authorities()
-                        + ": it is another fleet's, or this part was away for too long, and must be enrolled again");
+                return Optional.of("the failover service trusts none of the CAs in " + folder.authorities()
+                        + ": it belongs to another fleet, or this component missed a CA rotation and must be enrolled again");
             }
             List<X509Certificate> certificates = IssuedCredentials.read(issued.certificates());
             for (int each = 0; each < pairs.size(); each++) {
@@ -82,7 +82,7 @@ public record CredentialsFetch(LiveCredentials credentials, InstantSource clock)
                                         certificates.subList(each, each + 1),
                                         pairs.get(each).keys().getPrivate())
                                 .isPair()) {
-                    return Optional.of("the failover service answered with other certificates than were asked for");
+                    return Optional.of("the failover service returned certificates that do not match the request");
                 }
             }
             issued.writeTrust(folder);
@@ -94,7 +94,7 @@ public record CredentialsFetch(LiveCredentials credentials, InstantSource clock)
             folder.writeKeyStore();
             return Optional.empty();
         } catch (CertificateException e) {
-            return Optional.of("the failover service answered with what is no certificate: " + e.getMessage());
+            return Optional.of("the failover service returned an invalid certificate: " + e.getMessage());
         }
     }
 }

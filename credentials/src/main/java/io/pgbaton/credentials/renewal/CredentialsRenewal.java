@@ -10,12 +10,12 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Keeps the credentials of a program that runs for long: it renews its certificates in time, and asks every
-/// few minutes whom to trust. What fails is said once, and tried again for as long as it takes.
+/// A background task that renews a component's certificates before they expire and refreshes its trust material
+/// every few minutes. A failure is logged once and retried indefinitely.
 public final class CredentialsRenewal implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(CredentialsRenewal.class);
-    /// A service asks itself, and has to be there first.
+    /// The failover service renews through its own API, which must be started first.
     private static final Duration AT_FIRST = Duration.ofSeconds(5);
     private static final Duration WARN_EVERY = Duration.ofDays(1);
 
@@ -24,7 +24,7 @@ public final class CredentialsRenewal implements AutoCloseable {
     private final CredentialsFetch fetch;
     private final Thread thread =
             Thread.ofPlatform().daemon().name("pgbaton-credentials").unstarted(this::run);
-    /// Long before 1970, when some clocks begin.
+    /// Initially long before 1970, because a host's clock may be reset to the epoch.
     private Instant warned = Instant.EPOCH.minus(Duration.ofDays(9_999));
 
     public CredentialsRenewal(LiveCredentials credentials) {
@@ -54,7 +54,7 @@ public final class CredentialsRenewal implements AutoCloseable {
         }
     }
 
-    /// Files that a person keeps have no issuer: then only their end is watched.
+    /// Manually managed credentials have no issuer file, so only their expiry is checked.
     private RenewalSchedule look(RenewalSchedule schedule) {
         boolean renew = RenewalSchedule.isDue(credentials.current(), clock.instant());
         Optional<String> problem = Optional.empty();
@@ -63,13 +63,13 @@ public final class CredentialsRenewal implements AutoCloseable {
             problem = fetched(renew);
             if (problem.isEmpty() && renew) {
                 LOG.info(
-                        "renewed the certificate that ends at {}",
+                        "Renewed the certificate that expires at {}",
                         before.getNotAfter().toInstant());
             }
         }
-        // the first failure may be a restart of the service
+        // the first failure is not logged, because the service may only be restarting
         if (schedule.failures() == 1) {
-            problem.ifPresent(why -> LOG.warn("credentials are not kept up to date, which is tried again: {}", why));
+            problem.ifPresent(why -> LOG.warn("Failed to refresh the credentials; will retry: {}", why));
         }
         if (Duration.between(warned, clock.instant()).abs().compareTo(WARN_EVERY) > 0) {
             RenewalSchedule.warning(credentials.current(), clock.instant()).ifPresent(warning -> {
@@ -84,7 +84,7 @@ public final class CredentialsRenewal implements AutoCloseable {
         try {
             return fetch.run(renew);
         } catch (RuntimeException e) {
-            // whatever it is, it must not be the last time
+            // no exception may terminate the renewal thread
             return Optional.of(e.toString());
         }
     }

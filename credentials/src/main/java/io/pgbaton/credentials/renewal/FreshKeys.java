@@ -10,38 +10,38 @@ import java.security.PublicKey;
 import java.security.spec.ECGenParameterSpec;
 import java.util.Objects;
 
-/// New keys, made where they are used: they leave that host with nobody.
+/// Generates key pairs. Keys are generated on the host that uses them.
 public final class FreshKeys {
 
     private FreshKeys() {}
 
-    /// For TLS, which browsers, Kafka and PostgreSQL all speak: NIST P-256.
+    /// Generates a NIST P-256 key, which browsers, Kafka and PostgreSQL all support.
     public static KeyPair forTls() {
         try {
             KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
             generator.initialize(new ECGenParameterSpec("secp256r1"));
             return generator.generateKeyPair();
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("P-256 is part of every Java", e);
+            throw new IllegalStateException("P-256 is not available in this JVM", e);
         }
     }
 
-    /// Ed25519.
+    /// Generates an Ed25519 key.
     public static KeyPair forDecisions() {
         try {
             return KeyPairGenerator.getInstance("Ed25519").generateKeyPair();
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("Ed25519 is part of every Java", e);
+            throw new IllegalStateException("Ed25519 is not available in this JVM", e);
         }
     }
 
-    /// PKCS #8 in PEM, without a password.
+    /// Encodes a key as unencrypted PKCS #8 in PEM.
     public static byte[] written(PrivateKey key) {
-        byte[] encoded = Objects.requireNonNull(key.getEncoded(), "a new key can be written");
+        byte[] encoded = Objects.requireNonNull(key.getEncoded(), "the key cannot be encoded");
         return PemFile.written("PRIVATE KEY", encoded).getBytes(StandardCharsets.US_ASCII);
     }
 
-    /// Whether it is of the kind that [#forDecisions] makes. Such a key signs records, and proves nothing else.
+    /// Whether the key is of the type that [#forDecisions] generates. Such a key may only sign records.
     public static boolean isForDecisions(PublicKey key) {
         return key.getAlgorithm().startsWith("Ed");
     }

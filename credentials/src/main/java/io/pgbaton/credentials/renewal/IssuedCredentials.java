@@ -16,14 +16,13 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/// What the failover service answers: new certificates, in the order in which they were asked for, and what a
-/// part has to know of the others. Certificates and lists are in DER, heartbeat keys as in their file; empty
-/// for who may have none.
-@SuppressWarnings("ArrayRecordComponent") // bytes on their way, compared by nobody
+/// The failover service's response: the new certificates in request order, and the trust material. Certificates and
+/// revocation lists are in DER. `heartbeatKeys` is in its file format, and empty if the component has none.
+@SuppressWarnings("ArrayRecordComponent") // never compared
 public record IssuedCredentials(
         List<byte[]> certificates, List<byte[]> authorities, List<byte[]> revocations, byte[] heartbeatKeys) {
 
-    /// Throws a `CertificateException` when one of them is none.
+    /// Parses certificates in DER.
     static List<X509Certificate> read(List<byte[]> certificates) throws CertificateException {
         List<X509Certificate> read = new ArrayList<>();
         for (byte[] der : certificates) {
@@ -33,14 +32,15 @@ public record IssuedCredentials(
         return read;
     }
 
-    /// Writes what changed, and no certificate: that goes with its key.
+    /// Writes the trust material that changed. The component's certificates are written separately, with their
+    /// keys.
     void writeTrust(CredentialsFolder folder) throws IOException {
         String trusted = pem("CERTIFICATE", authorities);
         if (isNew(folder.authorities(), trusted.getBytes(StandardCharsets.US_ASCII))) {
             PemFile.write(folder.authorities(), trusted);
         }
         String revoked = pem("X509 CRL", revocations);
-        // there is a list of each authority, also when nothing is on it: none at all is a mistake
+        // every CA has a list, even an empty one, so a response without any must not overwrite the file
         if (!revocations.isEmpty() && isNew(folder.revoked(), revoked.getBytes(StandardCharsets.US_ASCII))) {
             PemFile.write(folder.revoked(), revoked);
         }

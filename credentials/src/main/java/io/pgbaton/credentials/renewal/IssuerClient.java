@@ -23,9 +23,9 @@ import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
-/// Asks the failover service, at the first of its addresses that answers. `trust` says whose certificates
-/// count. It shows none itself: the question proves who asks, and over a connection with a certificate that ended
-/// nobody would say why it is refused.
+/// An HTTP client for the failover service's credentials API. It tries each address in turn and verifies the server
+/// with `trust`. It sends no client certificate: the request body authenticates the caller, and an expired
+/// certificate would fail the handshake without a useful error.
 record IssuerClient(String addresses, X509ExtendedTrustManager trust) {
 
     private static final Duration TO_CONNECT = Duration.ofSeconds(3);
@@ -36,10 +36,10 @@ record IssuerClient(String addresses, X509ExtendedTrustManager trust) {
 
     record Answered(IssuedCredentials credentials) implements Reply {}
 
-    /// It was understood, and will be refused again.
+    /// The request was rejected, and a retry would be rejected too.
     record Refused(String why) implements Reply {}
 
-    /// Nobody answered who could have.
+    /// No failover service responded.
     record Away(String why) implements Reply {}
 
     private record Refusal(String error) {}
@@ -63,7 +63,7 @@ record IssuerClient(String addresses, X509ExtendedTrustManager trust) {
                 URI uri = URI.create(address.replaceAll("/+$", "") + path);
                 if (!isPrivate(uri)) {
                     return new Refused(
-                            address + " is no address for this: keys are sent, so it begins with https://, or is on"
+                            address + " cannot be used to transfer keys: the URL must start with https:// or point to"
                                     + " this host");
                 }
                 Reply reply = ask(uri, sent);
@@ -118,7 +118,7 @@ record IssuerClient(String addresses, X509ExtendedTrustManager trust) {
         }
         String why = JsonCodec.read(body, Refusal.class) instanceof JsonCodec.Known<Refusal>(Refusal refusal)
                 ? refusal.error()
-                : "HTTP status " + status + " of something else than a failover service of this version";
+                : "unexpected response with HTTP status " + status + "; this is not a failover service of this version";
         return status / 100 == 4 ? new Refused(why) : new Away(why);
     }
 
@@ -128,12 +128,12 @@ record IssuerClient(String addresses, X509ExtendedTrustManager trust) {
             context.init(null, new TrustManager[] {trust}, null);
             return context.getSocketFactory();
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("TLS is part of every Java", e);
+            throw new IllegalStateException("TLS is not available in this JVM", e);
         }
     }
 
-    /// Who answers here is told join tokens, and says whom to trust. The name of the host does not do: monitor and
-    /// notifier have the same one in their certificates.
+    /// Requires the server to be a failover service, because it receives join tokens and supplies the trusted CAs.
+    /// Checking the host name is not enough: the monitor and the notifier can run on the same host.
     private static final class FailoverOnly extends X509ExtendedTrustManager {
 
         private final X509ExtendedTrustManager fleet;
@@ -147,9 +147,9 @@ record IssuerClient(String addresses, X509ExtendedTrustManager trust) {
             if (!(who.orElse(null) instanceof Identity.Service service)
                     || service.kind() != Identity.Kind.FAILOVER
                     || FreshKeys.isForDecisions(shown.getPublicKey())) {
-                throw new CertificateException("the certificate there is of "
-                        + who.map(Identity::uri).orElse("no part of a fleet")
-                        + ", and not the tls.crt of a failover service");
+                throw new CertificateException("the server's certificate belongs to "
+                        + who.map(Identity::uri).orElse("an unknown identity")
+                        + " and is not the tls.crt of a failover service");
             }
         }
 
@@ -175,7 +175,7 @@ record IssuerClient(String addresses, X509ExtendedTrustManager trust) {
 
         @Override
         public void checkClientTrusted(X509Certificate[] chain, String type) throws CertificateException {
-            throw new CertificateException("this is for clients");
+            throw new CertificateException("this trust manager verifies only servers");
         }
 
         @Override

@@ -4,11 +4,11 @@ import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.id.NodeId;
 import org.jspecify.annotations.Nullable;
 
-/// `POST /api/v1/credentials/join`: somebody with a [JoinToken] asks for a node's first certificate.
+/// The body of `POST /api/v1/credentials/join`, which exchanges a [JoinToken] for a node's first certificate.
 ///
-/// @param cluster with `node`, which node the host believes to be; left out where it has no agent.conf
+/// @param cluster together with `node`, the identity in the host's agent.conf; null if there is no such file
 /// @param request a [SigningRequest]
-@SuppressWarnings("ArrayRecordComponent") // bytes on their way, compared by nobody
+@SuppressWarnings("ArrayRecordComponent") // never compared
 public record JoinRequest(
         String id,
         String secret,

@@ -8,16 +8,16 @@ import java.security.cert.X509Certificate;
 import java.util.Base64;
 import java.util.HexFormat;
 
-/// What `pgbaton security join` prints and `pgbaton node enrol` takes: good once, for one node, for an hour.
+/// A single-use token that enrolls one node. `pgbaton security join` prints it and `pgbaton node enrol` consumes
+/// it.
 ///
-/// @param issuer addresses of the failover service that knows it, with commas between them
-/// @param authority the SHA-256 of the fleet's authority, by which a host that knows nobody yet tells the right
-///     service
+/// @param issuer the comma-separated URLs of the failover service that accepts it
+/// @param authority the SHA-256 fingerprint of the CA certificate, with which a new host authenticates the service
 public record JoinToken(String issuer, String authority, String id, String secret) {
 
     private static final String MARK = "pgbaton-join.";
 
-    /// As it is handed over: one word.
+    /// Returns the token as a single word.
     public String written() {
         String text = String.join(" ", issuer, authority, id, secret);
         return MARK + Base64.getUrlEncoder().withoutPadding().encodeToString(text.getBytes(StandardCharsets.UTF_8));
@@ -33,20 +33,20 @@ public record JoinToken(String issuer, String authority, String id, String secre
                     return new JoinToken(parts[0], parts[1], parts[2], parts[3]);
                 }
             } catch (IllegalArgumentException e) {
-                // told below: what stands in it is secret
+                // reported below without the cause, which could quote the secret
             }
         }
         throw new CredentialsProblem(
-                "that is no join token, or a piece is missing: `pgbaton security join CLUSTER NODE` prints one, beginning with "
+                "the join token is invalid or truncated: run `pgbaton security join CLUSTER NODE` to create one; it starts with "
                         + MARK);
     }
 
-    /// How a token names an authority.
+    /// Returns the SHA-256 fingerprint of a CA certificate.
     public static String fingerprint(X509Certificate authority) {
         try {
             return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(authority.getEncoded()));
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("a certificate that was read can be written", e);
+            throw new IllegalStateException("Failed to encode a parsed certificate", e);
         }
     }
 

@@ -20,27 +20,27 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
-/// How a host gets a node's first credentials with a [JoinToken]. It knows nobody yet: so it asks who the
-/// fleet's authority is, believes the answer only when the token has its SHA-256, and then speaks to none but
-/// who has a failover service's certificate of it.
+/// Obtains a node's first credentials with a [JoinToken]. The host trusts no CA yet, so it downloads the CA
+/// certificates and selects the one that matches the token's fingerprint. It then sends the token only to a server
+/// with a failover service certificate from that CA.
 public record NodeEnrolment(JoinToken token) {
 
     public sealed interface Outcome {}
 
     public record Enrolled(Identity identity, Instant until) implements Outcome {}
 
-    /// `away` when nobody answered, so that the token may still be good.
+    /// `unreachable` is true if no service responded, in which case the token may still be valid.
     public record NotEnrolled(String why, boolean away) implements Outcome {}
 
-    /// Which node a host is by its agent.conf.
+    /// The node identity in the host's agent.conf.
     public record Place(ClusterId cluster, NodeId node) {}
 
-    /// Writes a whole `folder`. `hosts` are the names and addresses by which others reach the node.
+    /// Enrolls the node and writes all its credentials. `hosts` are the node's host names and addresses.
     public Outcome join(Optional<Place> place, List<String> hosts, CredentialsFolder folder) {
         return switch (new IssuerClient(token.issuer(), new AnybodyForNow()).authorities()) {
             case IssuerClient.Answered(IssuedCredentials told) -> join(told, place, hosts, folder);
             case IssuerClient.Refused(String why) -> new NotEnrolled(why, false);
-            case IssuerClient.Away(String why) -> new NotEnrolled("the failover service does not answer: " + why, true);
+            case IssuerClient.Away(String why) -> new NotEnrolled("the failover service is unreachable: " + why, true);
         };
     }
 
@@ -52,7 +52,7 @@ public record NodeEnrolment(JoinToken token) {
             if (authority.isEmpty()) {
                 return new NotEnrolled(
                         token.issuer()
-                                + " is not the failover service that the token is from: it has another authority",
+                                + " is not the failover service that issued the token: its CA does not match",
                         false);
             }
             X509ExtendedTrustManager trust = new TrustedAuthorities(List.of(authority.get()), List.of()).trustManager();
@@ -67,11 +67,11 @@ public record NodeEnrolment(JoinToken token) {
                 case IssuerClient.Answered(IssuedCredentials issued) -> write(issued, pair, folder);
                 case IssuerClient.Refused(String why) -> new NotEnrolled(why, false);
                 case IssuerClient.Away(String why) ->
-                    new NotEnrolled("the failover service does not answer: " + why, true);
+                    new NotEnrolled("the failover service is unreachable: " + why, true);
             };
         } catch (CertificateException | IOException e) {
             return new NotEnrolled(
-                    "the credentials cannot be written to " + folder.path() + ": " + e.getMessage(), false);
+                    "failed to write the credentials to " + folder.path() + ": " + e.getMessage(), false);
         }
     }
 
@@ -80,7 +80,7 @@ public record NodeEnrolment(JoinToken token) {
         List<X509Certificate> certificates = IssuedCredentials.read(issued.certificates());
         Optional<Identity> identity = certificates.stream().findFirst().flatMap(Identity::of);
         if (identity.isEmpty() || !new Credentials.KeyPairOf(certificates, pair.getPrivate()).isPair()) {
-            return new NotEnrolled("the failover service answered with a certificate of somebody else", false);
+            return new NotEnrolled("the failover service returned a certificate that does not match the request", false);
         }
         PrivateFile.createFolder(folder.path());
         issued.writeTrust(folder);
@@ -90,7 +90,8 @@ public record NodeEnrolment(JoinToken token) {
                 identity.get(), certificates.getFirst().getNotAfter().toInstant());
     }
 
-    /// Only to ask for what the token can tell right from wrong. No secret goes over such a connection.
+    /// Accepts any server. Used only to download CA certificates, which are then checked against the token's
+    /// fingerprint. No secret is sent over such a connection.
     private static final class AnybodyForNow extends X509ExtendedTrustManager {
 
         @Override

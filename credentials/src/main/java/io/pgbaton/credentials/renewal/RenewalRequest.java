@@ -10,15 +10,13 @@ import java.security.Signature;
 import java.security.cert.X509Certificate;
 import java.util.List;
 
-/// `POST /api/v1/credentials/renew`: a part asks for what its folder should hold. It is signed by the key of
-/// the certificate that it has, not only sent over a connection with it: so it also works on loopback without
-/// TLS, and behind a proxy.
+/// The body of `POST /api/v1/credentials/renew`. The body itself is signed with the component's current key, so
+/// authentication also works over plain HTTP on loopback and through a proxy.
 ///
-/// @param certificate the one it has, in DER
-/// @param at milliseconds since 1970
-/// @param requests a [SigningRequest] for each certificate to renew: none, when it only wants to hear whom to
-///     trust
-@SuppressWarnings("ArrayRecordComponent") // bytes on their way, compared by nobody
+/// @param certificate the current certificate in DER
+/// @param at the Unix time in milliseconds
+/// @param requests a [SigningRequest] for each certificate to renew; empty to fetch only the trust material
+@SuppressWarnings("ArrayRecordComponent") // never compared
 public record RenewalRequest(byte[] certificate, long at, List<byte[]> requests, byte[] signature) {
 
     public static RenewalRequest of(Credentials.KeyPairOf own, long at, List<byte[]> requests) {
@@ -29,11 +27,11 @@ public record RenewalRequest(byte[] certificate, long at, List<byte[]> requests,
             signature.update(content(certificate, at, requests));
             return new RenewalRequest(certificate, at, requests, signature.sign());
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("a key that was tried when it was read signs nothing now", e);
+            throw new IllegalStateException("Failed to sign with a previously validated key", e);
         }
     }
 
-    /// Whether who sent it has the key of `signer`, which is [#certificate] as it was read.
+    /// Whether the request was signed with the key of `signer`, which is the parsed [#certificate].
     public boolean isSignedBy(X509Certificate signer) {
         try {
             Signature check = Signature.getInstance(
@@ -58,7 +56,7 @@ public record RenewalRequest(byte[] certificate, long at, List<byte[]> requests,
                 out.write(request);
             }
         } catch (IOException e) {
-            throw new UncheckedIOException("memory takes all", e);
+            throw new UncheckedIOException("Failed to write to an in-memory buffer", e);
         }
         return bytes.toByteArray();
     }

@@ -10,8 +10,8 @@ import java.util.HexFormat;
 import java.util.List;
 import javax.security.auth.x500.X500Principal;
 
-/// Asks for a certificate for a key, and proves that the key is there: PKCS #10 (RFC 2986) in DER, as `openssl
-/// req` makes it. Whose certificate it will be is not for the request to say.
+/// Builds a certificate signing request: PKCS #10 (RFC 2986) in DER. The CA ignores the subject and determines the
+/// identity itself.
 public final class SigningRequest {
 
     private static final int INTEGER = 0x02;
@@ -31,7 +31,7 @@ public final class SigningRequest {
 
     private SigningRequest() {}
 
-    /// `hosts` are names and numeric addresses.
+    /// `hosts` are host names and IP address literals.
     public static byte[] of(KeyPair pair, List<String> hosts) {
         byte[] content = der(
                 SEQUENCE,
@@ -66,7 +66,7 @@ public final class SigningRequest {
             signature.update(content);
             return signature.sign();
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("a new key signs", e);
+            throw new IllegalStateException("Failed to sign with a newly generated key", e);
         }
     }
 
@@ -74,7 +74,7 @@ public final class SigningRequest {
         return der(OBJECT, HexFormat.of().parseHex(identifier));
     }
 
-    /// Tag, length and content.
+    /// Encodes a DER element: tag, length and content.
     private static byte[] der(int tag, byte[]... parts) {
         ByteArrayOutputStream content = new ByteArrayOutputStream();
         for (byte[] part : parts) {

@@ -1,5 +1,5 @@
-/// How a part gets its certificates from the failover service, and renews them by itself. Agents carry this: it
-/// needs nothing but the JDK.
+/// Enrollment and automatic certificate renewal through the failover service. The agent includes this package, so
+/// it depends only on the JDK.
 @NullMarked
 package io.pgbaton.credentials.renewal;
 

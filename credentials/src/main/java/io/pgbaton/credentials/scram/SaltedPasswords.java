@@ -17,19 +17,19 @@ import javax.crypto.spec.PBEKeySpec;
 import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
-/// Keeps what SCRAM derives from a password and a server's salt, as RFC 5802 (5.1) lets a client: its 4,096 rounds
-/// are half of a login's processor time, and the same each time. The driver has no setting for that, and asks Java's
-/// security providers for each login; so this is one. It derives nothing itself: the usual one does.
+/// Caches SCRAM salted passwords, as RFC 5802 (section 5.1) allows. The 4,096 PBKDF2 iterations take half the CPU
+/// time of a login and always give the same result. The JDBC driver has no such cache, so this class is a security
+/// provider that wraps the default one.
 public final class SaltedPasswords extends Provider {
 
     private static final long serialVersionUID = 1;
 
     private static final String ALGORITHM = "PBKDF2WithHmacSHA256";
-    /// All servers of a cluster have one salt for a role. One that makes up salts costs no more memory than this.
+    /// All servers of a cluster use the same salt for a role. The limit protects against a server that varies it.
     private static final int MOST = 16;
 
     private SaltedPasswords(Provider deriving) {
-        super("pgbaton", "1", "keeps the salted passwords of SCRAM");
+        super("pgbaton", "1", "Caches SCRAM salted passwords");
         Map<Derivation, byte[]> known = new ConcurrentHashMap<>();
         putService(new Service(this, "SecretKeyFactory", ALGORITHM, Keeping.class.getName(), List.of(), Map.of()) {
             @Override
@@ -39,7 +39,7 @@ public final class SaltedPasswords extends Provider {
         });
     }
 
-    /// For the whole process from now on. A Java that takes signed providers only passes this one over.
+    /// Installs the provider for the whole process. A JVM that requires signed providers ignores it.
     public static synchronized void keep() {
         try {
             Provider first = SecretKeyFactory.getInstance(ALGORITHM).getProvider();
@@ -47,7 +47,7 @@ public final class SaltedPasswords extends Provider {
                 Security.insertProviderAt(new SaltedPasswords(first), 1);
             }
         } catch (NoSuchAlgorithmException _) {
-            // a Java without SCRAM: the driver says so to who logs in
+            // this JVM does not support SCRAM, which the driver reports at login
         }
     }
 
@@ -69,7 +69,7 @@ public final class SaltedPasswords extends Provider {
             this.known = known;
         }
 
-        /// Each caller gets a key of his own, and may wipe it.
+        /// Returns a copy of the key, which the caller may erase.
         @Override
         protected SecretKey engineGenerateSecret(KeySpec wanted) throws InvalidKeySpecException {
             if (!(wanted instanceof PBEKeySpec from) || from.getSalt() == null) {

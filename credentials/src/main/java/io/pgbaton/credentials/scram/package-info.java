@@ -1,4 +1,4 @@
-/// What makes a login to PostgreSQL by SCRAM cheap the second time.
+/// A cache that speeds up repeated SCRAM logins to PostgreSQL.
 @NullMarked
 package io.pgbaton.credentials.scram;
 

@@ -27,7 +27,8 @@ import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.jspecify.annotations.Nullable;
 
-/// Tries within ten seconds whether Kafka lets this program in, and once more when the port is right and only slow.
+/// Checks within ten seconds that this component can connect and authenticate to Kafka. It retries once if the port
+/// is correct but the broker is slow.
 public final class BusCheck {
 
     private static final int CONNECT_MILLIS = 1_000;
@@ -36,14 +37,14 @@ public final class BusCheck {
     private final BusAddress bus;
     private final String prefix;
 
-    /// `prefix` stands before Kafka's names in the file that is checked.
+    /// `prefix` precedes Kafka's setting names in the configuration file.
     public BusCheck(BusAddress bus, String prefix) {
         this.bus = bus;
         this.prefix = prefix;
     }
 
-    /// One line that says what is wrong; empty when Kafka answers and allows what `needed` names by topic. A
-    /// topic that is not there yet needs nothing.
+    /// Returns a one-line error, or empty if Kafka responds and allows the `needed` operations on each topic.
+    /// Topics that do not exist yet are skipped.
     public Optional<String> problem(Map<String, Set<AclOperation>> needed) throws InterruptedException {
         Optional<String> foreign = PlainPortCheck.problem(bus, prefix);
         return foreign.isPresent()
@@ -61,8 +62,8 @@ public final class BusCheck {
                 Set<AclOperation> missing = EnumSet.copyOf(each.getValue());
                 missing.removeAll(allowed(topics.get(each.getKey()), each.getValue()));
                 if (!missing.isEmpty()) {
-                    return Optional.of("Kafka at " + bus.bootstrapServers() + " knows this login and does not allow it "
-                            + missing + " on topic " + each.getKey() + ": docs/kafka.md has the rights of each part");
+                    return Optional.of("Kafka at " + bus.bootstrapServers() + " authenticated this client but does not authorize "
+                            + missing + " on topic " + each.getKey() + ": see docs/installation/kafka.md for the required ACLs");
                 }
             }
             return Optional.empty();
@@ -73,8 +74,8 @@ public final class BusCheck {
                 return problem(needed, false);
             }
             return Optional.of("Kafka at " + bus.bootstrapServers() + ": "
-                    + why.orElse("it takes connections and does not answer: is " + prefix
-                            + "security.protocol the one of this port?"));
+                    + why.orElse("the port accepts connections but does not respond: check that " + prefix
+                            + "security.protocol matches the listener"));
         }
     }
 
@@ -94,21 +95,21 @@ public final class BusCheck {
         }
     }
 
-    /// A broker that is spoken to in the wrong way says nothing, and closes the connection. Empty when its port is as
-    /// it should be.
+    /// Looks for the cause of a timeout. A broker closes the connection without a response if the client uses the
+    /// wrong protocol. Returns empty if the port appears to be correct.
     private Optional<String> whySilent() {
         Optional<InetSocketAddress> open = Stream.of(bus.bootstrapServers().split(",", -1))
                 .map(BusCheck::addressOf)
                 .filter(BusCheck::connects)
                 .findFirst();
         if (open.isEmpty()) {
-            return Optional.of("no connection can be made");
+            return Optional.of("cannot connect to any bootstrap server");
         }
         if (bus.security().isEncrypted() && !speaksTls(open.get())) {
-            return Optional.of("the port does not speak TLS, for which " + prefix + "security.protocol asks");
+            return Optional.of("the port does not use TLS, but " + prefix + "security.protocol requires it");
         }
         if (!bus.security().isEncrypted() && speaksTls(open.get())) {
-            // it has closed the connection without an alert
+            // the broker closed the connection without a TLS alert
             return Optional.of(PlainPortCheck.asksForTls(prefix));
         }
         return Optional.empty();
@@ -131,7 +132,7 @@ public final class BusCheck {
         }
     }
 
-    /// It does also when its certificate is not one that this Java trusts.
+    /// Whether the port uses TLS, even with a certificate that this JVM does not trust.
     private static boolean speaksTls(InetSocketAddress place) {
         SSLSocketFactory sockets = (SSLSocketFactory) SSLSocketFactory.getDefault();
         try (Socket plain = new Socket()) {

@@ -15,15 +15,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 
-/// To be asked before a client without TLS is made. Kafka's client takes the first four bytes of any answer for a
-/// length, and has no setting that bounds it (KAFKA-4090): a TLS alert or `HTTP` has it ask for hundreds of megabytes,
-/// and the program ends for lack of memory.
+/// Checks that a port is a plaintext Kafka listener before a client without TLS is created. The Kafka client treats
+/// the first four bytes of any response as an unbounded length (KAFKA-4090), so a TLS alert or an HTTP response
+/// makes it allocate hundreds of megabytes and run out of memory.
 public final class PlainPortCheck {
 
     private static final int PATIENCE_MILLIS = 2_000;
-    /// The list of a broker's versions has less than a kilobyte.
+    /// An ApiVersions response is under one kilobyte.
     private static final int MOST_BYTES = 1 << 20;
-    /// The first byte of a TLS record that is an alert (RFC 8446, section 5.1).
+    /// The first byte of a TLS alert record (RFC 8446, section 5.1).
     private static final int TLS_ALERT = 21;
 
     private static final short API_VERSIONS = 18;
@@ -31,8 +31,9 @@ public final class PlainPortCheck {
 
     private PlainPortCheck() {}
 
-    /// One line when the first of the bootstrap servers to answer is no broker in plain text, within two seconds. Empty
-    /// with TLS, and when none answers: Kafka may come later. `prefix` stands before Kafka's names in the file.
+    /// Returns a one-line error if the first bootstrap server to respond within two seconds is not a plaintext
+    /// broker. Returns empty if TLS is configured, or if no server responds, because Kafka may start later.
+    /// `prefix` precedes Kafka's setting names in the configuration file.
     public static Optional<String> problem(BusAddress bus, String prefix) {
         if (bus.security().isEncrypted()) {
             return Optional.empty();
@@ -41,14 +42,14 @@ public final class PlainPortCheck {
                 .filter(length -> length < 0 || length > MOST_BYTES)
                 .map(length -> length >>> 24 == TLS_ALERT
                         ? asksForTls(prefix)
-                        : "what answers at this port is no Kafka broker");
+                        : "the service on this port is not a Kafka broker");
     }
 
     static String asksForTls(String prefix) {
-        return "the port asks for TLS: set " + prefix + "security.protocol to SSL or SASL_SSL";
+        return "the port requires TLS: set " + prefix + "security.protocol to SSL or SASL_SSL";
     }
 
-    /// All at once: one that stands still must not keep a restarted agent from its lease.
+    /// Probes all servers in parallel, so that a hung broker does not delay a restarted agent's lease.
     private static Optional<Integer> firstLength(BusAddress bus) {
         List<Callable<Integer>> questions = Stream.of(bus.bootstrapServers().split(",", -1))
                 .<Callable<Integer>>map(place -> () -> lengthAt(place))
@@ -67,7 +68,8 @@ public final class PlainPortCheck {
         }
     }
 
-    /// Asks for ApiVersions in version 0, which every broker answers before any login.
+    /// Sends ApiVersions version 0, which every broker answers before authentication, and returns the response
+    /// length.
     private static int lengthAt(String place) throws IOException {
         ByteBuffer request = ByteBuffer.allocate(Integer.BYTES + REQUEST_BYTES)
                 .putInt(REQUEST_BYTES)
@@ -75,7 +77,7 @@ public final class PlainPortCheck {
         try (Socket socket = new Socket()) {
             socket.connect(BusCheck.addressOf(place), PATIENCE_MILLIS);
             socket.setSoTimeout(PATIENCE_MILLIS);
-            // the rest is zero: version, correlation id, and the length of the client's name
+            // the remaining fields are zero: version, correlation ID and client ID length
             socket.getOutputStream().write(request.array());
             return new DataInputStream(socket.getInputStream()).readInt();
         }

@@ -1,4 +1,4 @@
-/// Whether Kafka is where a configuration says, and lets this program in.
+/// Checks that the configured Kafka cluster is reachable and accepts this component.
 @NullMarked
 package io.pgbaton.kafka.check;
 
