@@ -35,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// The files, as others than we read them.
+/// Tests the CA, and verifies its files with OpenSSL.
 class AuthorityTest {
 
     @TempDir
@@ -49,7 +49,7 @@ class AuthorityTest {
     }
 
     @Test
-    void opensslFollowsEachCertificateToTheAuthority() throws Exception {
+    void opensslVerifiesIssuedCertificates() throws Exception {
         CredentialsFolder node = fleet.part(NewFleet.node(1));
         CredentialsFolder service = fleet.part(NewFleet.FAILOVER);
 
@@ -71,7 +71,7 @@ class AuthorityTest {
     }
 
     @Test
-    void opensslRefusesWhatWasRevoked() throws Exception {
+    void opensslRejectsRevokedCertificate() throws Exception {
         CredentialsFolder node = fleet.part(NewFleet.node(1));
         X509Certificate certificate = PemFile.certificates(node.certificate()).getFirst();
         fleet.authority().revoke(List.of(certificate.getSerialNumber()));
@@ -90,7 +90,7 @@ class AuthorityTest {
     }
 
     @Test
-    void aListCountsAlsoWhereTheClockIsBehind() throws Exception {
+    void revocationListIsValidOnHostWithSlowClock() throws Exception {
         CredentialsFolder node = fleet.part(NewFleet.node(1));
         long behind = Instant.now().minus(Duration.ofMinutes(30)).getEpochSecond();
 
@@ -109,7 +109,7 @@ class AuthorityTest {
     }
 
     @Test
-    void opensslReadsARequestForEitherKindOfKey() throws Exception {
+    void opensslParsesSigningRequestsForBothKeyTypes() throws Exception {
         for (KeyPair pair : List.of(FreshKeys.forTls(), FreshKeys.forDecisions())) {
             Path request = Files.write(
                     temporary.resolve("request"),
@@ -124,7 +124,7 @@ class AuthorityTest {
     }
 
     @Test
-    void filesWithKeysAreTheirOwnersAlone() throws Exception {
+    void keyFilesAreReadableOnlyByOwner() throws Exception {
         fleet.part(NewFleet.FAILOVER);
         fleet.part(new Identity.Server("prod", "kafka-1"));
 
@@ -138,7 +138,7 @@ class AuthorityTest {
     }
 
     @Test
-    void aBrokerHasKeyAndCertificateInOneFile() throws Exception {
+    void brokerGetsCombinedKeyStore() throws Exception {
         CredentialsFolder broker = fleet.part(new Identity.Server("prod", "kafka-1"));
 
         assertThat(Files.readString(broker.keyStore())).contains("BEGIN PRIVATE KEY", "BEGIN CERTIFICATE");
@@ -146,22 +146,22 @@ class AuthorityTest {
     }
 
     @Test
-    void aReplacementThatWasInterruptedIsEndedByTheNextStart() throws Exception {
+    void completesInterruptedKeyReplacementOnStartup() throws Exception {
         CredentialsFolder node = fleet.part(NewFleet.node(1));
         CredentialsFolder newer = new NewCredentials(fleet.authority(), Duration.ofDays(1))
                 .write(NewFleet.node(1), List.of(), temporary.resolve("newer"));
-        // the new key has taken its place, and its certificate has not
+        // the new key has been moved into place, but its certificate has not
         Files.copy(newer.certificate(), node.path().resolve("tls-new.crt"));
         Files.delete(node.key());
         Files.copy(newer.key(), node.key());
-        assertThatThrownBy(() -> Credentials.read(node)).hasMessageContaining("do not belong together");
+        assertThatThrownBy(() -> Credentials.read(node)).hasMessageContaining("do not match");
 
         assertThat(new LiveCredentials(node).current().tls().certificate())
                 .isEqualTo(PemFile.certificates(newer.certificate()).getFirst());
     }
 
     @Test
-    void whatWasRevokedStaysSoWhenAListIsLost() throws Exception {
+    void keepsRevocationsWhenListIsLost() throws Exception {
         CredentialsFolder own = fleet.part(NewFleet.FAILOVER);
         X509Certificate stolen =
                 PemFile.certificates(fleet.part(NewFleet.node(2)).certificate()).getFirst();
@@ -178,47 +178,47 @@ class AuthorityTest {
         assertThat(isSame(before, live.current())).isFalse();
         assertThat(live.current().trusted().isRevoked(stolen)).isTrue();
 
-        // a part that did not start for it would cost a primary its lease
+        // a corrupt list must not prevent startup, or a primary could lose its lease
         Files.writeString(own.revoked(), "-----BEGIN X509 CRL-----\nhalf of one");
         assertThat(new LiveCredentials(own).current().identity()).isEqualTo(NewFleet.FAILOVER);
 
-        // the authority itself tells nobody that everybody is welcome again
+        // the CA refuses to run without its list, which would undo all revocations
         Files.delete(fleet.folder.authority().revoked());
         assertThatThrownBy(fleet::authority)
                 .isInstanceOf(CredentialsProblem.class)
-                .hasMessageContaining("revoked.crl is gone, and with it what was revoked: copy the file");
+                .hasMessageContaining("revoked.crl (the certificate revocation list) is missing: copy the file");
     }
 
-    @SuppressWarnings("ReferenceEquality") // each reading makes another one
+    @SuppressWarnings("ReferenceEquality") // every reload creates a new instance
     private static boolean isSame(Credentials one, Credentials other) {
         return one == other;
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"failover", "agent", "server", "agent.orders.1", "server.kafka-1", "serverfarm", "admin"})
-    void nobodyIsCalledAsKafkaKnowsAPart(String name) {
+    void rejectsReservedUserNames(String name) {
         Identity.Person person = new Identity.Person("prod", name, "viewer", "*");
 
         assertThatThrownBy(() -> fleet.part(person))
                 .isInstanceOf(CredentialsProblem.class)
-                .hasMessageContaining("nobody may be called");
+                .hasMessageContaining("is reserved");
     }
 
     @Test
-    void onlyBrokersAreBrokersToKafka() {
+    void onlyBrokersGetSuperuserCommonName() {
         assertThat(new Identity.Server("prod", "kafka-1").commonName()).isEqualTo("server.kafka-1");
         assertThat(new Identity.Server("prod", "tokens").commonName()).isEqualTo("host.tokens");
     }
 
     @Test
-    void certificatesAreForSingleHosts() {
+    void rejectsWildcardHosts() {
         assertThatThrownBy(() -> new NewCredentials(fleet.authority(), Duration.ofDays(1))
                         .write(NewFleet.node(1), List.of("*.example.org"), temporary.resolve("wild")))
-                .hasMessageContaining("is no host's name or address");
+                .hasMessageContaining("is not a valid host name or IP address");
     }
 
     @Test
-    void ofManyWhoRevokeAtOnceNobodyIsForgotten() throws Exception {
+    void keepsAllConcurrentRevocations() throws Exception {
         List<BigInteger> stolen =
                 IntStream.range(4_000, 4_024).mapToObj(BigInteger::valueOf).toList();
         List<Callable<Boolean>> crowd = stolen.stream()
@@ -234,7 +234,7 @@ class AuthorityTest {
     }
 
     @Test
-    void whatAFullDiskCutOffSpoilsNoOtherEntryOfTheJournal() throws Exception {
+    void partialJournalLineDoesNotCorruptOtherEntries() throws Exception {
         AuthorityJournal journal = new AuthorityJournal(fleet.folder.authority(), fleet);
         journal.add(EventKind.KEY_ROTATED, NewFleet.ORDERS, "first", Map.of());
         Files.writeString(fleet.folder.authority().journal(), "{\"at\":\"2026-", StandardOpenOption.APPEND);
@@ -247,7 +247,7 @@ class AuthorityTest {
     }
 
     @Test
-    void whatEndedLongAgoIsForgotten() {
+    void deletesLongExpiredCertificates() {
         fleet.part(new Identity.Service("prod", Identity.Kind.MONITOR, "s1"));
         IssuedCertificates issued = new IssuedCertificates(fleet.folder.authority());
 
@@ -257,9 +257,9 @@ class AuthorityTest {
         assertThat(issued.all()).isEmpty();
     }
 
-    /// Its heartbeats would count for ever, and nobody could say any more which number to revoke.
+    /// Otherwise its heartbeat keys would stay valid forever, with no record of the serial number to revoke.
     @Test
-    void aNodesCertificateIsForgottenOnlyWhenItIsRevoked() {
+    void keepsNodeCertificateUntilRevoked() {
         fleet.part(NewFleet.node(1));
         IssuedCertificates issued = new IssuedCertificates(fleet.folder.authority());
         Instant yearsLater = Instant.now().plus(Duration.ofDays(2000));

@@ -11,7 +11,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 
-/// An authority with real files, and a clock that a test turns.
+/// A CA with real files and a clock that tests can advance.
 public final class NewFleet implements InstantSource {
 
     public static final ClusterId ORDERS = new ClusterId("orders");

@@ -5,7 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The program itself: what it says, and how it ended.
+/// The exit code and output of an `openssl` command.
 record OpenSsl(int end, String said) {
 
     static OpenSsl run(Object... words) throws IOException, InterruptedException {

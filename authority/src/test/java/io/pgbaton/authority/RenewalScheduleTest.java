@@ -13,7 +13,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// When a part asks, with certificates of 90 days.
+/// Tests the renewal schedule with 90-day certificates.
 class RenewalScheduleTest {
 
     private static final Instant NOW = Instant.parse("2026-11-27T12:00:00Z");
@@ -22,7 +22,7 @@ class RenewalScheduleTest {
     private Path temporary;
 
     @Test
-    void aCertificateIsRenewedAfterTwoThirdsOfItsLifeAndMissedInTheLastNinth() throws Exception {
+    void renewsAfterTwoThirdsOfValidityAndWarnsInLastNinth() throws Exception {
         Credentials own = Credentials.read(new NewFleet(temporary).part(NewFleet.node(1)));
         X509Certificate certificate = own.tls().certificate();
         Instant made = Instant.now();
@@ -35,19 +35,19 @@ class RenewalScheduleTest {
         assertThat(RenewalSchedule.warning(own, made.plus(Duration.ofDays(81))))
                 .get()
                 .asString()
-                .contains("pgbaton://prod/node/orders/1 ends at");
+                .contains("pgbaton://prod/node/orders/1 expires at");
         assertThat(RenewalSchedule.warning(own, made.plus(Duration.ofDays(91))))
                 .get()
                 .asString()
-                .contains("nobody listens to this part. Enrol it again");
+                .contains("Kafka rejects this component. Enroll it again");
         assertThat(RenewalSchedule.warning(own, Instant.EPOCH))
                 .get()
                 .asString()
-                .startsWith("this host's clock says 1970-01-01T00:00:00Z, which is before");
+                .startsWith("This host's time is 1970-01-01T00:00:00Z, but the certificate");
     }
 
     @Test
-    void itIsRenewedAtOnceWhenAnotherAuthorityIssues() throws Exception {
+    void renewsImmediatelyWhenIssuingCaChanges() throws Exception {
         X509Certificate certificate = Credentials.read(new NewFleet(temporary.resolve("one")).part(NewFleet.node(1)))
                 .tls()
                 .certificate();
@@ -59,7 +59,7 @@ class RenewalScheduleTest {
     }
 
     @Test
-    void afterFailuresItWaitsLongerAndNeverLongerThanUsual() {
+    void backsOffAfterFailuresUpToPollInterval() {
         RenewalSchedule schedule = new RenewalSchedule(NOW, 0);
         assertThat(schedule.pause(NOW)).isEqualTo(RenewalSchedule.LOOK_EVERY);
         assertThat(schedule.pause(NOW.plus(RenewalSchedule.LOOK_EVERY))).isZero();

@@ -18,14 +18,14 @@ import org.jose4j.jwt.consumer.JwtConsumerBuilder;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A token as who trusts nothing but the fleet's authority reads it.
+/// Verifies tokens as a client that trusts only the fleet's CA.
 class TokenIssuerTest {
 
     @TempDir
     private Path temporary;
 
     @Test
-    void aTokenBringsAlongWhatIsNeededToCheckIt() throws Exception {
+    void tokenCarriesItsSigningCertificate() throws Exception {
         NewFleet fleet = new NewFleet(temporary);
         TokenIssuer issuer = new TokenIssuer(fleet.authority());
 
@@ -54,17 +54,17 @@ class TokenIssuerTest {
     }
 
     @Test
-    void aTokenMadeOfACertificateHasItsNumber() throws Exception {
+    void exchangedTokenHasCertificateSerialNumber() throws Exception {
         TokenIssuer issuer = new TokenIssuer(new NewFleet(temporary).authority());
         Grant grant = new Grant(AccessRole.VIEWER, "orders");
         assertThat(issuer.exchange("4f2a", "alice", grant, Duration.ofHours(1)).serial())
                 .isEqualTo("4f2a");
         issuer.exchange("4f2a", "alice", grant, Duration.ofHours(2));
-        assertThat(issuer.holders()).as("however often it is asked for").hasSize(1);
+        assertThat(issuer.holders()).as("after repeated exchanges").hasSize(1);
     }
 
     @Test
-    void noTokenIsForLife() throws Exception {
+    void rejectsValidityAboveOneYear() throws Exception {
         TokenIssuer issuer = new TokenIssuer(new NewFleet(temporary).authority());
 
         assertThatThrownBy(() -> issuer.issue("alice", Grant.everywhere(AccessRole.VIEWER), Duration.ofDays(366)))

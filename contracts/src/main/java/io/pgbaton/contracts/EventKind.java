@@ -44,7 +44,7 @@ public enum EventKind {
     SERVER_UP(Severity.NOTICE, "repmgrd_local_reconnect", "PostgreSQL is responding to its agent again"),
     SERVER_DEGRADED(Severity.WARNING, "", "PostgreSQL is running, but its agent detected a problem"),
     AGENT_TURNED_AWAY(
-            Severity.ERROR, "", "PostgreSQL rejects its agent's connection, or the node's published address leads to a different server"),
+            Severity.ERROR, "", "PostgreSQL rejects its agent's login, or rejects connections that use the node's conninfo"),
     SERVER_RESTORED(Severity.NOTICE, "", "a problem with a server was resolved"),
     SETTING_OVERRULED(Severity.WARNING, "", "the agent overrode a conflicting setting in the PostgreSQL configuration"),
     STANDBY_FAILURE(Severity.ERROR, "standby_failure", "a standby is down"),

@@ -14,32 +14,32 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/// The lists in the docs are printed from the code. `-Dpgbaton.docs.write=true` writes them anew.
+/// Checks that the reference tables match the code. `-Dpgbaton.docs.write=true` regenerates them.
 class DocsTest {
 
     @Test
-    void theEventsPageListsTheEventsOfTheCode() throws IOException {
+    void eventReferenceIsUpToDate() throws IOException {
         matches("events.md", "events", eventTable());
     }
 
     @Test
-    void theReasonsPageListsTheReasonsOfTheCode() throws IOException {
+    void reasonReferenceIsUpToDate() throws IOException {
         matches("reasons.md", "reasons", reasonTable());
     }
 
     @Test
-    void theTopicsPageListsTheTopicsOfTheCode() throws IOException {
+    void topicReferenceIsUpToDate() throws IOException {
         matches("topics.md", "topics", topicTable());
     }
 
     @Test
-    void theMetricsPageListsWhatStandsUnderOtherToolsNames() throws IOException {
+    void compatibleMetricReferenceIsUpToDate() throws IOException {
         matches("metrics.md", "compatible", metricTable());
     }
 
     private static String metricTable() {
         return table(
-                List.of("Metric", "Of", "Means"),
+                List.of("Metric", "Tool", "Description"),
                 Arrays.stream(FamiliarMetric.values())
                         .map(metric -> List.of(
                                 "`" + metric.metricName() + "`",
@@ -49,7 +49,7 @@ class DocsTest {
 
     private static String eventTable() {
         return table(
-                List.of("Event", "Severity", "repmgr's name", "Means"),
+                List.of("Event", "Severity", "repmgr event", "Description"),
                 Arrays.stream(EventKind.values())
                         .map(kind -> List.of(
                                 "`" + kind.wireName() + "`",
@@ -60,7 +60,7 @@ class DocsTest {
 
     private static String reasonTable() {
         return table(
-                List.of("Reason", "Because"),
+                List.of("Reason", "Description"),
                 Arrays.stream(Reason.values())
                         .filter(reason -> reason != Reason.UNKNOWN)
                         .map(reason -> List.of("`" + reason.name() + "`", reason.meaning())));

@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// The JSON Schema of an event, from its record; and whether another one may take its place.
+/// Generates the JSON Schema of an event and checks schemas for backward compatibility.
 final class EventSchema {
 
     private static final ObjectMapper MAPPER = JsonCodec.mapper();
@@ -41,14 +41,14 @@ final class EventSchema {
         return new SchemaGenerator(builder.build()).generateSchema(ClusterEvent.class);
     }
 
-    /// As the codec writes: no nulls, and no map that is empty.
+    /// The codec omits nulls and empty maps.
     private static boolean isAlwaysWritten(FieldScope field) {
         Class<?> type = field.getRawMember().getType();
         return !field.getRawMember().getAnnotatedType().isAnnotationPresent(Nullable.class)
                 && !Map.class.isAssignableFrom(type);
     }
 
-    /// A node's id is a number, a cluster's a text.
+    /// Describes a `@JsonValue` type by its value: a node ID is a number and a cluster ID is a string.
     private static @Nullable CustomDefinition asItsValue(ResolvedType type, SchemaGenerationContext context) {
         AnnotatedMember value = MAPPER.getSerializationConfig()
                 .introspect(MAPPER.constructType(type.getErasedType()))
@@ -61,8 +61,7 @@ final class EventSchema {
                         CustomDefinition.AttributeInclusion.NO);
     }
 
-    /// What a reader who knows the `released` schema would miss or misread in events of the `present` one, a
-    /// line each.
+    /// Returns one line for each change in `current` that would break a consumer of the `released` schema.
     static List<String> problems(String at, JsonNode released, JsonNode present) {
         List<String> problems = new ArrayList<>();
         if (!released.path("type").equals(present.path("type"))) {
@@ -72,14 +71,14 @@ final class EventSchema {
         present.path("required").forEach(name -> required.add(name.asText()));
         released.path("required").forEach(name -> {
             if (!required.contains(name.asText())) {
-                problems.add(at + "." + name.asText() + " was always there and may be missing");
+                problems.add(at + "." + name.asText() + " was required and is now optional");
             }
         });
         released.path("properties").properties().forEach(property -> {
             JsonNode now = present.path("properties").path(property.getKey());
             String path = at + "." + property.getKey();
             problems.addAll(
-                    now.isMissingNode() ? List.of(path + " is gone") : problems(path, property.getValue(), now));
+                    now.isMissingNode() ? List.of(path + " was removed") : problems(path, property.getValue(), now));
         });
         return problems;
     }

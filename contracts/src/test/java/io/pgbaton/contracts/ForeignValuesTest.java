@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Records that anybody may have written: what cannot be shown does not come in.
+/// Untrusted records are rejected or sanitized during deserialization.
 class ForeignValuesTest {
 
     private static final ClusterEvent EVENT = Samples.events().findFirst().orElseThrow();
@@ -32,19 +32,19 @@ class ForeignValuesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "x\r\nBcc: somebody@example.com", "a b", "<b>", "../x", "x\u0000"})
-    void anIdThatIsNoneMakesNoEvent(String id) throws IOException {
+    void rejectsInvalidEventId(String id) throws IOException {
         assertThat(read(event -> event.put("id", id))).isInstanceOf(JsonCodec.Malformed.class);
         assertThat(read(event -> event.put("id", "x".repeat(101)))).isInstanceOf(JsonCodec.Malformed.class);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"+1000000000-12-31T23:59:59Z", "-1000000000-01-01T00:00:00Z", "+10000-01-01T00:00:00Z"})
-    void aTimeThatNoCalendarHasMakesNoEvent(String at) throws IOException {
+    void rejectsOutOfRangeTime(String at) throws IOException {
         assertThat(read(event -> event.put("at", at))).isInstanceOf(JsonCodec.Malformed.class);
     }
 
     @Test
-    void nothingHappensAfterItWasTold() {
+    void replacesFutureTimeWithBrokerTime() {
         Instant told = EVENT.at().minus(Duration.ofDays(2));
 
         assertThat(EVENT.loggedAt(told).at()).isEqualTo(told);
@@ -52,7 +52,7 @@ class ForeignValuesTest {
     }
 
     @Test
-    void noTextIsObeyedByATerminal() throws IOException {
+    void escapesControlCharacters() throws IOException {
         ClusterEvent event = event(forged -> {
             ((ObjectNode) forged.get("subject")).put("kind", "server\u001b[2J");
             ((ObjectNode) forged.get("outcome")).put("details", "\u001b]0;mine\u0007\nnode 2 is fine");
@@ -65,7 +65,7 @@ class ForeignValuesTest {
     }
 
     @Test
-    void noTextIsEndless() throws IOException {
+    void truncatesLongText() throws IOException {
         ClusterEvent event = event(forged -> {
             ((ObjectNode) forged.get("subject")).put("kind", "k".repeat(10_000));
             ObjectNode outcome = (ObjectNode) forged.get("outcome");
@@ -84,7 +84,7 @@ class ForeignValuesTest {
     }
 
     @Test
-    void whatCannotBeReadIsQuotedWithoutHarm() {
+    void escapesUnknownRecordType() {
         assertThat(JsonCodec.read("{\"type\":\"a\u009bb\"}".getBytes(StandardCharsets.UTF_8), Report.class))
                 .isEqualTo(new JsonCodec.Unknown<>("a\\x9bb"));
     }

@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// What one version writes, another reads.
+/// Tests round trips and compatibility between versions.
 class JsonCodecTest {
 
     @ParameterizedTest
@@ -59,7 +59,7 @@ class JsonCodecTest {
         assertThat(JsonCodec.read(JsonCodec.write(event), ClusterEvent.class)).isEqualTo(new JsonCodec.Known<>(event));
     }
 
-    /// What the quick way through a heartbeat does not understand, the general one judges.
+    /// Input that the fast heartbeat parser does not handle falls back to the general one.
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -74,7 +74,7 @@ class JsonCodecTest {
                 "\"node\":null",
                 "\"nodes\":1"
             })
-    void aHeartbeatIsReadAsEveryOtherRecord(String node) throws IOException {
+    void fastAndGeneralHeartbeatParsersAgree(String node) throws IOException {
         String json =
                 new String(JsonCodec.write(Samples.HEARTBEAT), StandardCharsets.UTF_8).replaceFirst("\"node\":1", node);
         byte[] typeLast = json.replace("\"type\":\"heartbeat\",", "")
@@ -86,7 +86,7 @@ class JsonCodecTest {
     }
 
     @Test
-    void anExplanationRoundTripsAndStaysSmall() {
+    void explanationRoundTripsAndIsBounded() {
         Explanation explanation = Samples.explanation();
         assertThat(JsonCodec.read(JsonCodec.write(explanation), Explanation.class))
                 .isEqualTo(new JsonCodec.Known<>(explanation));
@@ -100,7 +100,7 @@ class JsonCodecTest {
     }
 
     @Test
-    void aViewFromBeforeThereWasAPolicyHasNone() throws IOException {
+    void viewWithoutPolicyGetsDefault() throws IOException {
         ClusterView view = Samples.view(new Phase.Steady());
         var older = (ObjectNode) JsonCodec.mapper().readTree(JsonCodec.write(view));
         older.remove("policy");
@@ -110,7 +110,7 @@ class JsonCodecTest {
 
     @ParameterizedTest
     @CsvSource({"1, 3, 3", "2, 3, 2", "3, 3, 1", "0, 3, 0"})
-    void everySetOfSoManyMeetsEveryCommit(int required, int standbys, int quorum) {
+    void quorumIntersectsEveryCommit(int required, int standbys, int quorum) {
         List<NodeId> nodes =
                 IntStream.rangeClosed(1, standbys).mapToObj(NodeId::new).toList();
         var synchronous = new ClusterPolicy.Synchronous(required, nodes);
@@ -121,7 +121,7 @@ class JsonCodecTest {
     }
 
     @Test
-    void everyKindOfRecordHasASample() {
+    void everyRecordTypeHasSample() {
         assertThat(leavesOf(Report.class)).isEqualTo(classesOf(Samples.reports()));
         assertThat(leavesOf(Decision.class)).isEqualTo(classesOf(Samples.decisions()));
         assertThat(leavesOf(Phase.class)).isEqualTo(classesOf(Samples.phases()));
@@ -131,7 +131,7 @@ class JsonCodecTest {
 
     @ParameterizedTest
     @MethodSource("io.pgbaton.contracts.Samples#reports")
-    void anOlderReaderIgnoresFieldsItDoesNotKnow(Report report) throws IOException {
+    void ignoresUnknownFields(Report report) throws IOException {
         var newer = (ObjectNode) JsonCodec.mapper().readTree(JsonCodec.write(report));
         newer.put("addedLater", true);
         newer.forEach(field -> {
@@ -143,13 +143,13 @@ class JsonCodecTest {
     }
 
     @Test
-    void anOlderReaderTellsAKindOfRecordItDoesNotKnow() {
+    void reportsUnknownRecordType() {
         assertThat(JsonCodec.read(json("{\"type\":\"teleport\",\"cluster\":\"orders\"}"), Decision.class))
                 .isEqualTo(new JsonCodec.Unknown<>("teleport"));
     }
 
     @Test
-    void anOlderReaderSurvivesAReasonItDoesNotKnow() {
+    void mapsUnknownReasonToUnknown() {
         String written = text(JsonCodec.write(
                 new Decision.ViewChanged(ClusterView.empty(Samples.ORDERS), 0, Reason.PROMOTED, "because")));
         assertThat(JsonCodec.read(json(written.replace("PROMOTED", "BLESSED")), Decision.class))
@@ -171,17 +171,17 @@ class JsonCodecTest {
                 "{\"type\":\"node\",\"cluster\":\"orders\",\"node\":-1,\"boot\":\"b\"}",
                 "{\"type\":\"marker\",\"cluster\":null,\"writer\":null,\"number\":1}"
             })
-    void rubbishIsToldApartAndNeverThrown(String rubbish) {
+    void reportsMalformedInputWithoutThrowing(String rubbish) {
         assertThat(JsonCodec.read(json(rubbish), Report.class)).isInstanceOfAny(JsonCodec.Malformed.class);
     }
 
     @Test
-    void aHeartbeatStaysUnderSixHundredBytes() {
+    void heartbeatIsUnder600Bytes() {
         assertThat(JsonCodec.write(Samples.HEARTBEAT)).hasSizeLessThan(600);
     }
 
     @Test
-    void anEventIsACloudEvent() throws IOException {
+    void eventIsValidCloudEvent() throws IOException {
         ClusterEvent event = Samples.events().findFirst().orElseThrow();
         assertThat(CloudEvents.kafkaHeaders(event))
                 .containsEntry("ce_specversion", "1.0")
@@ -213,7 +213,7 @@ class JsonCodecTest {
     }
 
     @Test
-    void ofAConninfoOnlyWhereAndWhoIsKeptWhoeverSentIt() {
+    void conninfoKeepsOnlyAddressAndUser() {
         String secret =
                 "host='a b' hostaddr=10.0.0.1 port=5433 user=u dbname='it\\'s' password=p sslpassword='x host=evil'"
                         + " sslkey=/k options='-c a=b' passfile = /p";
@@ -227,7 +227,7 @@ class JsonCodecTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"*", "Z\u00fcrich", "a b", "pgbaton-x", "7", "n\n1", ""})
-    void aNodeWithANameThatIsNoneIsNotHeard(String name) throws IOException {
+    void rejectsInvalidNodeName(String name) throws IOException {
         Report described = Samples.reports()
                 .filter(NodeDescribed.class::isInstance)
                 .findFirst()

@@ -12,7 +12,7 @@ class LsnTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"0/0", "0/5000060", "1A/5000060", "FFFFFFFF/FFFFFFFF"})
-    void isWrittenAsPostgresWritesIt(String text) {
+    void usesPostgresFormat(String text) {
         assertThat(Lsn.parse(text)).hasToString(text);
     }
 
@@ -30,7 +30,7 @@ class LsnTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "5000060", "0/", "/0", "0/G", "0/123456789", "-1/0"})
-    void refusesWhatIsNoLsn(String text) {
+    void rejectsInvalidLsn(String text) {
         assertThatThrownBy(() -> Lsn.parse(text)).hasMessageContaining("is not an LSN");
     }
 }

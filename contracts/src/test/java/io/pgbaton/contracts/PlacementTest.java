@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Rule D1: a record counts only where key, partition and body agree.
+/// Rule D1: a record is valid only if its key, partition and body agree.
 class PlacementTest {
 
     private static final Placement PLACES = new Placement(24);
@@ -29,13 +29,13 @@ class PlacementTest {
         "a-little-bit-longer-string, -1486304829",
         "abc, 479470107"
     })
-    void aKeysPlaceIsTheOneKafkasProducersChoose(String key, int murmur2) {
+    void partitionMatchesKafkaPartitioner(String key, int murmur2) {
         assertThat(PLACES.partitionOf(key(key))).isEqualTo((murmur2 & 0x7fffffff) % 24);
     }
 
     @ParameterizedTest
     @MethodSource("io.pgbaton.contracts.Samples#decisions")
-    void aRecordInItsPlaceCounts(Decision decision) {
+    void acceptsCorrectlyPlacedRecord(Decision decision) {
         byte[] key = key(decision.cluster().name());
 
         assertThat(PLACES.read(key, PLACES.partitionOf(key), JsonCodec.write(decision), Decision.class))
@@ -44,7 +44,7 @@ class PlacementTest {
 
     @ParameterizedTest
     @MethodSource("io.pgbaton.contracts.Samples#decisions")
-    void aCopyUnderAnotherClustersKeyDoesNot(Decision decision) {
+    void rejectsRecordWithAnotherClustersKey(Decision decision) {
         byte[] key = key("billing");
 
         assertThat(PLACES.read(key, PLACES.partitionOf(key), JsonCodec.write(decision), Decision.class))
@@ -53,7 +53,7 @@ class PlacementTest {
 
     @ParameterizedTest
     @MethodSource("io.pgbaton.contracts.Samples#reports")
-    void aCopyInAnotherPartitionDoesNot(Report report) {
+    void rejectsRecordInWrongPartition(Report report) {
         byte[] key = key(report.cluster().name());
         int elsewhere = (PLACES.partitionOf(key) + 1) % 24;
 
@@ -62,7 +62,7 @@ class PlacementTest {
     }
 
     @Test
-    void aRecordWithoutAKeyHasNoPlace() {
+    void rejectsRecordWithoutKey() {
         assertThat(PLACES.read(null, 0, JsonCodec.write(Samples.HEARTBEAT), Report.class))
                 .isInstanceOf(JsonCodec.Misplaced.class);
         assertThat(Placement.readAnywhere(null, JsonCodec.write(Samples.HEARTBEAT), Report.class))
@@ -70,7 +70,7 @@ class PlacementTest {
     }
 
     @Test
-    void whatIsOnlyToldNeedsItsKeyAndNoPartition() {
+    void readAnywhereChecksOnlyKey() {
         byte[] heartbeat = JsonCodec.write(Samples.HEARTBEAT);
 
         assertThat(Placement.readAnywhere(key(Samples.HEARTBEAT.cluster().name()), heartbeat, Report.class))

@@ -37,7 +37,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/// One filled-in and one bare example of everything that crosses the bus.
+/// A complete and a minimal example of every Kafka record.
 final class Samples {
 
     static final ClusterId ORDERS = new ClusterId("orders");

@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// The stream of events as others build on it, printed from the code into `docs/stream`: an AsyncAPI document,
-/// and a JSON Schema for each kind of event.
+/// Generates the event stream's documentation in `docs/stream`: an AsyncAPI document and a JSON Schema for each
+/// event kind.
 final class StreamDocs {
 
     static final Path FOLDER = Path.of("..", "docs", "stream");
@@ -26,13 +26,13 @@ final class StreamDocs {
 
     private StreamDocs() {}
 
-    /// The text of each file, by its place in the folder.
+    /// Returns the content of each file by its relative path.
     static SortedMap<String, String> files() {
         SortedMap<String, String> files = new TreeMap<>();
         files.put("asyncapi.json", pretty(document()));
         Map<String, Object> event = new LinkedHashMap<>();
         event.put(SCHEMA, DIALECT);
-        event.put(TITLE, "an event, whatever its kind");
+        event.put(TITLE, "The fields common to all events");
         EventSchema.generated().properties().forEach(each -> event.putIfAbsent(each.getKey(), each.getValue()));
         files.put("events/event.json", pretty(event));
         for (EventKind kind : EventKind.values()) {
@@ -71,12 +71,12 @@ final class StreamDocs {
                 "info",
                 ordered(
                         TITLE,
-                        "What happens to PostgreSQL clusters",
+                        "pgbaton cluster events",
                         "version",
                         "1",
                         DESCRIPTION,
-                        "Everything that pgbaton does and sees, as CloudEvents 1.0 in Kafka's binary mode. Within"
-                                + " version 1 fields and kinds are added, never changed or taken away.",
+                        "All pgbaton events, as CloudEvents 1.0 in Kafka's binary mode. Within"
+                                + " version 1, fields and event kinds may be added but are never changed or removed.",
                         "license",
                         Map.of("name", "Apache License 2.0")));
         document.put("defaultContentType", "application/json");
@@ -90,7 +90,7 @@ final class StreamDocs {
                                 "protocol",
                                 "kafka-secure",
                                 DESCRIPTION,
-                                "the fleet's Kafka: a consumer shows a certificate")));
+                                "The fleet's Kafka cluster. Consumers authenticate with a client certificate.")));
         document.put("channels", Map.of("events", channel()));
         document.put(
                 "operations",
@@ -99,7 +99,7 @@ final class StreamDocs {
                         ordered(
                                 "action", "send",
                                 "channel", Map.of(REFERENCE, "#/channels/events"),
-                                "summary", "Says what happened, once for each thing")));
+                                "summary", "Publishes one event for each occurrence")));
         document.put("components", ordered("messages", messages(), "schemas", Map.of("headers", headers())));
         return document;
     }
@@ -114,7 +114,7 @@ final class StreamDocs {
                 "address",
                 Topic.EVENTS.topicName(),
                 DESCRIPTION,
-                "In order for each cluster. Some records are written in transactions: read with"
+                "Events are ordered per cluster. Some records are written in transactions, so consume with"
                         + " isolation.level=read_committed.",
                 "messages",
                 messages,
@@ -157,7 +157,7 @@ final class StreamDocs {
         return messages;
     }
 
-    /// As an event of ours has them.
+    /// Derives the header schema from a sample event.
     private static Map<String, Object> headers() {
         ClusterEvent event = Samples.events().findFirst().orElseThrow();
         Map<String, Object> properties = new TreeMap<>();

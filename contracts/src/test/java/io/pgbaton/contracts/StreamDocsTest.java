@@ -21,13 +21,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/// `-Dpgbaton.docs.write=true` writes the files anew.
+/// `-Dpgbaton.docs.write=true` regenerates the files.
 class StreamDocsTest {
 
     private static final Path RELEASED = Path.of("src", "test", "resources", "released");
 
     @Test
-    void theFilesAreThoseOfTheCode() throws IOException {
+    void generatedFilesAreUpToDate() throws IOException {
         for (Map.Entry<String, String> file : StreamDocs.files().entrySet()) {
             Path path = StreamDocs.FOLDER.resolve(file.getKey());
             if (Boolean.getBoolean("pgbaton.docs.write")) {
@@ -38,7 +38,7 @@ class StreamDocsTest {
     }
 
     @Test
-    void theDocumentIsWhatAsyncApiSays() throws IOException {
+    void documentIsValidAsyncApi() throws IOException {
         try (InputStream asyncApi = getClass().getResourceAsStream("/asyncapi/3.0.0.json")) {
             JsonSchema schema = JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V7)
                     .getSchema(JsonCodec.mapper().readTree(asyncApi));
@@ -74,16 +74,16 @@ class StreamDocsTest {
 
     @ParameterizedTest
     @EnumSource
-    void anEventFitsItsSchemaAndNoOther(EventKind kind) {
+    void eventMatchesOnlyItsOwnSchema(EventKind kind) {
         Path schema = StreamDocs.FOLDER.resolve(StreamDocs.schemaOf(kind));
 
         assertThat(problems(schema, event(kind))).isEmpty();
         assertThat(problems(schema, Samples.events().toList().getLast())).isNotEmpty();
     }
 
-    /// Whoever reads events by the schemas of an earlier version reads them also now.
+    /// Consumers written against the schemas of an earlier release must keep working.
     @Test
-    void whatWasReleasedStillHolds() throws IOException {
+    void isCompatibleWithReleasedSchemas() throws IOException {
         try (Stream<Path> releases = Files.list(RELEASED)) {
             List<Path> all = releases.toList();
             assertThat(all).isNotEmpty();
@@ -99,7 +99,7 @@ class StreamDocsTest {
                                 .as("%s, which %s has", kind, release)
                                 .isPresent());
                 assertThat(facts())
-                        .as("the names in data that %s has", release)
+                        .as("the data keys of release %s", release)
                         .containsAll(Files.readAllLines(release.resolve("facts")));
             }
         }
@@ -111,9 +111,9 @@ class StreamDocsTest {
                 .toList();
     }
 
-    /// Or the comparison would say nothing.
+    /// Verifies that the compatibility check itself can fail.
     @Test
-    void whatIsMissedIsFound() throws IOException {
+    void detectsIncompatibleChanges() throws IOException {
         JsonNode released = read(StreamDocs.FOLDER.resolve("events/event.json"));
         ObjectNode present = released.deepCopy();
         ((ObjectNode) present.get("properties")).remove("cluster");
@@ -122,9 +122,9 @@ class StreamDocsTest {
 
         assertThat(EventSchema.problems("event", released, present))
                 .contains(
-                        "event.cluster is gone",
+                        "event.cluster was removed",
                         "event.id was \"string\" and is \"integer\"",
-                        "event.subject.kind was always there and may be missing");
+                        "event.subject.kind was required and is now optional");
         assertThat(EventSchema.problems("event", present, released))
                 .containsOnlyOnce("event.id was \"integer\" and is \"string\"");
     }

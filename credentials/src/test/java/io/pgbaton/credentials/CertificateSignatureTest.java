@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// What one part signs, every other one finds good, whichever library either of them has.
+/// Signatures must be interoperable between Bouncy Castle and the JDK.
 class CertificateSignatureTest {
 
     private static final List<byte[]> CONTENT = List.of(new byte[] {1, 2}, new byte[0], new byte[] {3});
@@ -29,7 +29,7 @@ class CertificateSignatureTest {
     }
 
     @Test
-    void decisionsAreSignedAsTheStandardSays() throws GeneralSecurityException {
+    void matchesRfc8032TestVector() throws GeneralSecurityException {
         // RFC 8032, section 7.1, test 3
         byte[] seed = HexFormat.of().parseHex("c5aa8df43f9f837bedb7442f31dcb7b166d38535076f094b85ce3a2e0b4458f7");
         PrivateKey key = KeyFactory.getInstance("Ed25519")
@@ -44,7 +44,7 @@ class CertificateSignatureTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"Ed25519", "EC"})
-    void javasOwnSignaturesAreTheSame(String kind) throws GeneralSecurityException {
+    void interoperatesWithJdk(String kind) throws GeneralSecurityException {
         KeyPair pair = pair(kind);
         Signature own = Signature.getInstance(
                 Credentials.KeyPairOf.algorithmOf(pair.getPrivate().getAlgorithm()));
@@ -59,7 +59,7 @@ class CertificateSignatureTest {
     }
 
     @Test
-    void nothingElseFits() throws GeneralSecurityException {
+    void rejectsInvalidSignatures() throws GeneralSecurityException {
         KeyPair pair = pair("Ed25519");
         byte[] good = CertificateSignature.of(pair.getPrivate(), CONTENT);
 
@@ -72,14 +72,14 @@ class CertificateSignatureTest {
         assertThat(CertificateSignature.fits(pair.getPublic(), CONTENT, new byte[64]))
                 .isFalse();
         assertThat(CertificateSignature.fits(pair.getPublic(), CONTENT, withOrderAdded(good)))
-                .as("the same signature in another form would pass for another record")
+                .as("a malleable signature could make a replayed record look new")
                 .isFalse();
         KeyPair longer = pair("Ed448");
         assertThatThrownBy(() -> CertificateSignature.of(longer.getPrivate(), CONTENT))
                 .isInstanceOf(InvalidKeyException.class);
     }
 
-    /// S + L instead of S, which a careless reader finds good too.
+    /// Replaces S with S + L, which a verifier without a range check would accept.
     private static byte[] withOrderAdded(byte[] signature) {
         BigInteger order = BigInteger.TWO.pow(252).add(new BigInteger("27742317777372353535851937790883648493"));
         BigInteger scalar = BigInteger.ZERO;

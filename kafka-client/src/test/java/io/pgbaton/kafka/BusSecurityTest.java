@@ -31,7 +31,7 @@ class BusSecurityTest {
     }
 
     @Test
-    void everyClientGetsWhatTheFileSays() {
+    void appliesSettingsToEveryClient() {
         BusAddress bus = new BusAddress("kafka-1:9093", BusSecurity.of(SECURED, "kafka."));
 
         assertThat(bus.security().isEncrypted()).isTrue();
@@ -43,7 +43,7 @@ class BusSecurityTest {
     }
 
     @Test
-    void theBackoffIsConfigurableAndKeepsRoomForJitter() {
+    void backoffIsConfigurableAndKeepsJitter() {
         BusAddress bus = new BusAddress("k:1", BusSecurity.of(with("reconnect.backoff.ms", "1000"), "kafka."));
         assertThat(ClientSettings.producer(bus, "x"))
                 .containsEntry("security.protocol", "SASL_SSL")
@@ -58,7 +58,7 @@ class BusSecurityTest {
     }
 
     @Test
-    void anInvalidBackoffIsRejected() {
+    void rejectsInvalidBackoff() {
         assertThatThrownBy(() -> BusSecurity.of(Map.of("reconnect.backoff.max.ms", "50"), "kafka."))
                 .hasMessageStartingWith("kafka.reconnect.backoff.max.ms must be greater than");
         for (String value : new String[] {"0", "-5", "1s", "99999999999"}) {
@@ -68,19 +68,19 @@ class BusSecurityTest {
     }
 
     @Test
-    void aSecretIsShownNowhere() {
+    void neverPrintsSecrets() {
         BusAddress bus = new BusAddress("kafka-1:9093", BusSecurity.of(SECURED, "kafka."));
 
         assertThat(bus.toString()).contains("sasl.jaas.config").doesNotContain("hunter2");
         assertThat(ClientSettings.producer(bus, "x").toString()).doesNotContain("hunter2");
         assertThatThrownBy(() -> BusSecurity.of(with("sasl.jaas.config", "user=agent hunter2"), "kafka."))
-                .hasMessageStartingWith("kafka.sasl.jaas.config cannot be read: ")
+                .hasMessageStartingWith("kafka.sasl.jaas.config is invalid: ")
                 .hasMessageNotContaining("hunter2")
                 .hasNoCause();
     }
 
     @Test
-    void whatALeaseRestsOnCannotBeSet() {
+    void rejectsSettingsThatAffectLease() {
         for (String name : new String[] {"request.timeout.ms", "acks", "bootstrap.servers", "security.providers"}) {
             assertThatThrownBy(() -> BusSecurity.of(with(name, "1"), "pgbaton.kafka."))
                     .hasMessageStartingWith("pgbaton.kafka." + name + " cannot be set: ");
@@ -90,7 +90,7 @@ class BusSecurityTest {
     }
 
     @Test
-    void whatWouldHaveNoEffectIsRefused() {
+    void rejectsIncompleteSecuritySettings() {
         assertThatThrownBy(() -> BusSecurity.of(without("security.protocol"), "kafka."))
                 .hasMessageStartingWith("kafka.security.protocol is missing: ");
         assertThatThrownBy(() -> BusSecurity.of(without("sasl.jaas.config"), "kafka."))
@@ -101,7 +101,7 @@ class BusSecurityTest {
     }
 
     @Test
-    void plainTextIsToldOfWhereOthersCanHearIt() {
+    void warnsAboutPlainTextOutsideLoopback() {
         assertThat(BusAddress.plain("127.0.0.1:9092, [::1]:9092,localhost:9093").warning("kafka."))
                 .isEmpty();
         assertThat(BusAddress.plain("127.0.0.1:9092,kafka-2:9092").warning("kafka."))

@@ -41,7 +41,7 @@ class LogStartTest {
     }
 
     @Test
-    void aShortDecisionLogIsReadWholeAndALongOneForTwoDays() {
+    void readsShortPartitionFullyAndLongOneForTwoDays() {
         assertThat(LogStart.ofDecisions(consumer(), ENDS, NOW, PATIENCE))
                 .isEqualTo(Map.of(SHORT, 7L, LONG, 99L, SILENT, 3L));
         assertThat(asked)
@@ -50,7 +50,7 @@ class LogStartTest {
     }
 
     @Test
-    void whereNothingWasWrittenSinceReadingBeginsAtTheEnd() {
+    void startsAtEndIfNothingWasWrittenSince() {
         assertThat(LogStart.since(consumer(), ENDS.keySet(), NOW, PATIENCE))
                 .isEqualTo(Map.of(SHORT, 99L, LONG, 99L, SILENT, 500_000L));
     }

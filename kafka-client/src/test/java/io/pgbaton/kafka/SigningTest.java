@@ -37,7 +37,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Whose signature counts for what, with the certificates and keys of a real authority.
+/// Tests record signatures and publish permissions with a real CA.
 class SigningTest {
 
     private static final byte[] ORDERS = "orders".getBytes(StandardCharsets.UTF_8);
@@ -105,7 +105,7 @@ class SigningTest {
     }
 
     @Test
-    void eachHearsWhatTheOtherHasToSay() {
+    void acceptsRecordsFromAuthorizedSenders() {
         RecordVerifier failover = verifier(service(Identity.Kind.FAILOVER));
         RecordVerifier monitor = verifier(service(Identity.Kind.MONITOR));
         RecordSigner agent = signer(node(1));
@@ -120,7 +120,7 @@ class SigningTest {
     }
 
     @Test
-    void nobodySpeaksForAnotherNode() {
+    void nodeCannotPublishForAnotherNode() {
         RecordVerifier failover = verifier(service(Identity.Kind.FAILOVER));
         RecordSigner other = signer(node(2));
 
@@ -135,7 +135,7 @@ class SigningTest {
     }
 
     @Test
-    void aSignatureIsGoodForOneTopicAndOneText() {
+    void signatureCoversTopicAndContent() {
         RecordVerifier reader = verifier(node(1));
         RecordSigner service = signer(service(Identity.Kind.FAILOVER));
         byte[] signature = service.sign(Topic.VIEWS.topicName(), 0, ORDERS, VIEW.getBytes(StandardCharsets.UTF_8));
@@ -148,7 +148,7 @@ class SigningTest {
     }
 
     @Test
-    void whatWasSaidBeforeIsNotHeardAgain() {
+    void rejectsReplayedRecord() {
         RecordVerifier failover = verifier(service(Identity.Kind.FAILOVER));
         RecordSigner agent = signer(node(1));
         SignedRecord first = signed(agent, Topic.DECISIONS, CLAIM);
@@ -160,13 +160,13 @@ class SigningTest {
                 .isFalse();
         assertRefused(Reason.REPLAYED);
 
-        // who reads the log from its beginning again hears all of it again
+        // a consumer that seeks back to the beginning accepts the records again
         assertThat(failover.accepts(first)).isTrue();
         assertThat(failover.accepts(second)).isTrue();
     }
 
     @Test
-    void whoIsRevokedIsHeardOnlyAsFarAsHeSpokeBefore() {
+    void acceptsOnlyRecordsAppendedBeforeRevocation() {
         LiveCredentials agent = node(1);
         RecordSigner signer = signer(agent);
         SignedRecord claim = signed(signer, Topic.DECISIONS, CLAIM);
@@ -184,7 +184,7 @@ class SigningTest {
     }
 
     @Test
-    void whoIsRevokedDoesNotSayHimselfThatItWasBefore() {
+    void revokedSenderCannotBackdateRecords() {
         LiveCredentials agent = node(1);
         RecordSigner signer = signer(agent);
         Instant before = Instant.now().minusSeconds(5);
@@ -197,13 +197,13 @@ class SigningTest {
 
         for (SignedRecord each : List.of(heartbeat, event)) {
             assertThat(isRead(unaware, each, TimestampType.CREATE_TIME))
-                    .as("in good standing")
+                    .as("before the revocation")
                     .isTrue();
             assertThat(isRead(reader, each, TimestampType.LOG_APPEND_TIME)).isTrue();
             assertThat(isRead(reader, each, TimestampType.CREATE_TIME)).isFalse();
         }
         assertThat(isRead(reader, claim, TimestampType.CREATE_TIME))
-                .as("leases rest on what stands in the log of decisions")
+                .as("leases depend on the records in the decision log")
                 .isTrue();
     }
 
@@ -245,7 +245,7 @@ class SigningTest {
     }
 
     @Test
-    void aHostWhoseClockIsDaysWrongIsHeardOnceKafkaHasAnsweredIt() {
+    void toleratesWrongHostClockAfterFirstAcknowledgement() {
         InstantSource wrong = () -> Instant.now().minus(Duration.ofDays(3));
         BusClock clock = new BusClock(wrong);
         RecordSigner agent = new RecordSigner(node(1), clock);
@@ -259,7 +259,7 @@ class SigningTest {
     }
 
     @Test
-    void anAgentOrdersNothingByHidingIt() {
+    void agentCannotDisguiseSwitchoverRequest() {
         RecordVerifier failover = verifier(service(Identity.Kind.FAILOVER));
         RecordSigner agent = signer(node(1));
         String switchover = "\"cluster\":\"orders\",\"wish\":{\"type\":\"switchover\"}";
@@ -273,14 +273,14 @@ class SigningTest {
     }
 
     @Test
-    void aRehearsalIsHeardByNobody() {
+    void warmUpReportsNoViolations() {
         SignedRecords records = SignedRecords.of(node(1), SignatureRules.all(SignatureRules.Mode.REQUIRE));
         records.rehearse();
         assertThat(records.refused().counts()).isEmpty();
     }
 
     @Test
-    void twoProducersOfOneAgentAreBothHeard() {
+    void acceptsTwoProducersOfOneAgent() {
         RecordVerifier failover = verifier(service(Identity.Kind.FAILOVER));
         LiveCredentials agent = node(1);
         RecordSigner old = signer(agent);
@@ -295,7 +295,7 @@ class SigningTest {
     }
 
     @Test
-    void aRecordWithANameTwiceIsNone() {
+    void rejectsRecordWithDuplicateField() {
         RecordSigner agent = signer(node(1));
         String two = "{\"type\":\"claim\",\"cluster\":\"orders\",\"node\":1,\"node\":2}";
 
@@ -304,9 +304,9 @@ class SigningTest {
         assertRefused(Reason.MALFORMED);
     }
 
-    /// Line breaks and escape sequences would end up in the log of whoever reads it.
+    /// Otherwise line breaks and escape sequences would reach the consumer's log output.
     @Test
-    void whatIsRefusedIsShownWithoutWhatATerminalObeys() {
+    void sanitizesViolationDetails() {
         String odd = "{\"type\":\"heartbeat\",\"cluster\":\"x\\u001b[2J\\n\",\"node\":1}";
         RecordSigner agent = signer(node(1));
 
@@ -316,7 +316,7 @@ class SigningTest {
     }
 
     @Test
-    void whatTheAuthorityDoesIsToldByTheFailoverServiceAlone() {
+    void onlyFailoverServiceMayPublishCaEvents() {
         RecordVerifier reader = verifier(node(2));
         RecordSigner failover = signer(service(Identity.Kind.FAILOVER));
         RecordSigner agent = signer(node(1));

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Parts of the fleet that have less to say than the failover service, and would like to have more.
+/// Less privileged components and keys cannot act as the failover service.
 class FalseIssuerTest {
 
     @TempDir
@@ -37,13 +37,13 @@ class FalseIssuerTest {
         fleet = new NewFleet(temporary.resolve("fleet"));
     }
 
-    /// Its certificate is of the same host.
+    /// The notifier's certificate is valid for the same host name.
     private IssuerServer notifierOnThePort() throws IOException {
         return new IssuerServer(fleet, fleet.part(new Identity.Service("prod", Identity.Kind.NOTIFIER, "s1")));
     }
 
     @Test
-    void aNotifierOnTheIssuersPortIsToldNoJoinToken() throws IOException {
+    void doesNotSendJoinTokenToNotifier() throws IOException {
         try (IssuerServer _ = notifierOnThePort()) {
             JoinTokens tokens = new JoinTokens(fleet.folder.authority(), fleet);
             JoinToken token = tokens.create(NewFleet.ORDERS, new NodeId(1), List.of(), JoinTokens.USUAL_LIFE);
@@ -51,13 +51,13 @@ class FalseIssuerTest {
             assertThat(new NodeEnrolment(token)
                             .join(Optional.empty(), List.of("db1"), new CredentialsFolder(temporary.resolve("host"))))
                     .asString()
-                    .contains("the certificate there is of pgbaton://prod/service/notifier/s1");
-            assertThat(tokens.open()).as("it never saw the secret").hasSize(1);
+                    .contains("the server's certificate belongs to pgbaton://prod/service/notifier/s1");
+            assertThat(tokens.open()).as("the token is unused").hasSize(1);
         }
     }
 
     @Test
-    void aNotifierOnTheIssuersPortTellsNobodyWhomToTrust() throws IOException {
+    void doesNotAcceptTrustMaterialFromNotifier() throws IOException {
         try (IssuerServer _ = notifierOnThePort()) {
             CredentialsFolder node = fleet.part(NewFleet.node(1));
             Authority.createNext(fleet.folder.authority(), fleet);
@@ -71,7 +71,7 @@ class FalseIssuerTest {
     }
 
     @Test
-    void aDecisionKeyGetsNeitherCertificatesNorTheKeysOfHeartbeats() {
+    void decisionKeyCannotRenewOrFetchHeartbeatKeys() {
         Credentials stolen = Credentials.read(fleet.part(NewFleet.FAILOVER));
         CredentialsIssuer issuer = new CredentialsIssuer(fleet.folder.authority(), fleet);
         List<byte[]> wanted = List.of(SigningRequest.of(FreshKeys.forTls(), List.of()));
@@ -79,7 +79,7 @@ class FalseIssuerTest {
         for (List<byte[]> requests : List.of(wanted, List.<byte[]>of())) {
             assertThat(issuer.renew(RenewalRequest.of(stolen.records(), fleet.millis(), requests)))
                     .asString()
-                    .contains("a decision key renews nothing");
+                    .contains("not with a decision key");
         }
         assertThat(issuer.renew(RenewalRequest.of(stolen.tls(), fleet.millis(), wanted)))
                 .isInstanceOf(CredentialsIssuer.Issued.class);

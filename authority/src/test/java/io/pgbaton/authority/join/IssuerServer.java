@@ -15,7 +15,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.util.Map;
 
-/// The failover service's three routes over real TLS, with the certificate of a failover service.
+/// Serves the failover service's three credentials routes over real TLS.
 final class IssuerServer implements AutoCloseable {
 
     private final HttpsServer server;
@@ -25,7 +25,7 @@ final class IssuerServer implements AutoCloseable {
         this(fleet, fleet.part(NewFleet.FAILOVER));
     }
 
-    /// With the certificate in `shown` instead.
+    /// Uses the certificate in `serverCredentials` instead of a failover service's.
     IssuerServer(NewFleet fleet, CredentialsFolder shown) throws IOException {
         issuer = new CredentialsIssuer(fleet.folder.authority(), fleet);
         server = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// How a host becomes a node of the fleet, and stays one, over real TLS.
+/// Tests enrollment and renewal over real TLS.
 class NodeEnrolmentTest {
 
     private static final List<String> DB1 = List.of("db1.example.org");
@@ -77,7 +77,7 @@ class NodeEnrolmentTest {
     }
 
     @Test
-    void aHostWithATokenGetsAWholeFolder() throws Exception {
+    void enrollmentWritesCompleteCredentials() throws Exception {
         JoinToken token = token(1);
 
         assertThat(enrol(token, 1, DB1)).isInstanceOf(NodeEnrolment.Enrolled.class);
@@ -94,15 +94,15 @@ class NodeEnrolmentTest {
     }
 
     @Test
-    void aTokenIsGoodOnce() {
+    void tokenCanBeUsedOnlyOnce() {
         JoinToken token = token(1);
         enrol(token, 1, DB1);
 
-        assertRefused(enrol(token, 1, DB1), "was used already");
+        assertRefused(enrol(token, 1, DB1), "has already been used");
     }
 
     @Test
-    void ofManyWhoHaveATokenOneBecomesTheNode() throws Exception {
+    void onlyOneConcurrentJoinSucceeds() throws Exception {
         JoinToken token = token(1);
         CredentialsIssuer issuer = new CredentialsIssuer(fleet.folder.authority(), fleet);
         Callable<CredentialsIssuer.Answer> join = () -> issuer.join(
@@ -116,70 +116,70 @@ class NodeEnrolmentTest {
     }
 
     @Test
-    void aTokenIsForOneNode() {
+    void tokenIsBoundToOneNode() {
         JoinToken token = token(1);
 
-        assertRefused(enrol(token, 2, DB1), "is for node 1 of cluster orders, and this is node 2");
-        assertThat(enrol(token, 1, DB1)).as("it is not used up").isInstanceOf(NodeEnrolment.Enrolled.class);
+        assertRefused(enrol(token, 2, DB1), "is for node 1 of cluster orders, but this is node 2");
+        assertThat(enrol(token, 1, DB1)).as("the token is still valid").isInstanceOf(NodeEnrolment.Enrolled.class);
     }
 
     @Test
-    void aTokenForAnAddressIsForItHoweverItIsWritten() {
+    void matchesTokenAddressInAnyNotation() {
         assertThat(enrol(token(1, "2001:db8::5"), 1, List.of("2001:db8:0:0::5")))
                 .isInstanceOf(NodeEnrolment.Enrolled.class);
     }
 
     @Test
-    void aTokenIsGoodForAnHour() {
+    void tokenExpiresAfterOneHour() {
         JoinToken token = token(1);
         fleet.later(Duration.ofMinutes(61));
 
-        assertRefused(enrol(token, 1, DB1), "was good until");
+        assertRefused(enrol(token, 1, DB1), "expired at");
         assertThat(tokens.open()).isEmpty();
     }
 
     @Test
-    void whoGuessesLearnsNothing() {
+    void wrongSecretLooksLikeUnknownToken() {
         JoinToken token = token(1);
         JoinToken guessed = new JoinToken(token.issuer(), token.authority(), token.id(), "0".repeat(64));
         JoinToken climbing = new JoinToken(token.issuer(), token.authority(), "../fleet.key", "");
 
-        assertRefused(enrol(guessed, 1, DB1), "there is no such join token");
-        assertRefused(enrol(climbing, 1, DB1), "there is no such join token");
+        assertRefused(enrol(guessed, 1, DB1), "unknown join token");
+        assertRefused(enrol(climbing, 1, DB1), "unknown join token");
     }
 
     @Test
-    void aServiceOfAnotherFleetIsToldFromTheRightOne() {
+    void rejectsServiceOfAnotherFleet() {
         JoinToken token = token(1);
         JoinToken other = new JoinToken(token.issuer(), "0".repeat(64), token.id(), token.secret());
 
-        assertRefused(enrol(other, 1, DB1), "has another authority");
-        assertThat(tokens.open()).as("it never saw the secret").hasSize(1);
+        assertRefused(enrol(other, 1, DB1), "its CA does not match");
+        assertThat(tokens.open()).as("the token is unused").hasSize(1);
     }
 
     @Test
-    void keysAreNotSentInPlainText() {
+    void refusesPlainHttpToRemoteHost() {
         JoinToken token = token(1);
         JoinToken plain =
                 new JoinToken("http://services.example.org:8741", token.authority(), token.id(), token.secret());
 
-        assertRefused(enrol(plain, 1, DB1), "begins with https://");
+        assertRefused(enrol(plain, 1, DB1), "must start with https://");
     }
 
     @Test
-    void aNodeGetsNobodyElsesName() {
+    void rejectsHostNameOfAnotherIdentity() {
         assertThat(enrol(token(1), 1, DB1)).isInstanceOf(NodeEnrolment.Enrolled.class);
 
         assertRefused(
-                enrol(token(2), 2, DB1), "db1.example.org stands in the certificate of pgbaton://prod/node/orders/1");
+                enrol(token(2), 2, DB1), "db1.example.org is already in the certificate of pgbaton://prod/node/orders/1");
         assertRefused(
-                enrol(token(3, "*.db.example.org"), 3, DB1), "is for *.db.example.org, and not for db1.example.org");
+                enrol(token(3, "*.db.example.org"), 3, DB1), "is valid for *.db.example.org, but not for db1.example.org");
         assertThat(enrol(token(2, "db1.*"), 2, DB1))
-                .as("two nodes on one host, as the operator said")
+                .as("the token explicitly allows a second node on this host")
                 .isInstanceOf(NodeEnrolment.Enrolled.class);
     }
 
-    /// As OpenSSL makes it, of whatever names one likes.
+    /// Creates a signing request with OpenSSL, with arbitrary subject alternative names.
     private byte[] requestFor(String names) throws Exception {
         Path request = temporary.resolve("request");
         String make = "openssl req -new -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -outform DER"
@@ -187,7 +187,7 @@ class NodeEnrolmentTest {
                 + " -addext subjectAltName=" + names;
         new ProcessBuilder(make.split(" ", -1))
                 .redirectErrorStream(true)
-                .redirectOutput(temporary.resolve("said").toFile())
+                .redirectOutput(temporary.resolve("output").toFile())
                 .start()
                 .waitFor();
         return Files.readAllBytes(request);
@@ -196,7 +196,7 @@ class NodeEnrolmentTest {
     @ParameterizedTest
     @ValueSource(
             strings = {"IP:10.0.0.5", "DNS:010.0.0.5", "IP:2001:db8::5", "DNS:2001:DB8:0::5", "DNS:S1.example.org"})
-    void anAddressIsTheSameHoweverItIsWritten(String name) throws Exception {
+    void detectsTakenAddressInAnyNotation(String name) throws Exception {
         List<String> services = List.of("10.0.0.5", "2001:db8::5", "s1.example.org");
         fleet.authority().issue(NewFleet.FAILOVER, FreshKeys.forTls().getPublic(), services, Duration.ofDays(1));
         JoinToken token = token(1);
@@ -207,7 +207,7 @@ class NodeEnrolmentTest {
     }
 
     @Test
-    void whoTriesForEverFillsNoDisk() {
+    void limitsJournalEntriesForRepeatedRefusals() {
         JoinToken token = token(1);
         CredentialsIssuer issuer = new CredentialsIssuer(fleet.folder.authority(), fleet);
         JoinRequest wrong = new JoinRequest(token.id(), token.secret(), NewFleet.ORDERS, new NodeId(2), new byte[0]);
@@ -219,18 +219,18 @@ class NodeEnrolmentTest {
     }
 
     @Test
-    void aRequestThatNamesAnIdentityIsRefused() throws Exception {
+    void rejectsInvalidSigningRequests() throws Exception {
         JoinToken token = token(1);
         CredentialsIssuer issuer = new CredentialsIssuer(fleet.folder.authority(), fleet);
 
         assertThat(issuer.join(new JoinRequest(
                         token.id(), token.secret(), null, null, requestFor("URI:pgbaton://prod/service/failover/s1"))))
                 .asString()
-                .contains("asks for more than names and addresses of hosts");
+                .contains("may contain only host names and IP addresses");
         assertThat(issuer.join(new JoinRequest(
                         token.id(), token.secret(), null, null, "nonsense".getBytes(StandardCharsets.UTF_8))))
                 .asString()
-                .contains("that is no signing request");
+                .contains("invalid signing request");
         byte[] forged = SigningRequest.of(FreshKeys.forTls(), DB1);
         forged[forged.length - 1] ^= 1;
         assertThat(issuer.join(new JoinRequest(token.id(), token.secret(), null, null, forged)))
@@ -238,7 +238,7 @@ class NodeEnrolmentTest {
     }
 
     @Test
-    void aPartRenewsItselfByTheCertificateThatItHas() throws Exception {
+    void componentRenewsWithCurrentCertificate() throws Exception {
         enrol(token(1), 1, DB1);
         LiveCredentials credentials = new LiveCredentials(host);
         Credentials before = credentials.current();
@@ -256,7 +256,7 @@ class NodeEnrolmentTest {
     }
 
     @Test
-    void aFailoverServiceRenewsItsDecisionKeys() {
+    void failoverServiceRenewsDecisionKeys() {
         CredentialsFolder service = fleet.part(NewFleet.FAILOVER);
         var decisions = PemFile.certificates(service.decisionCertificate());
 
@@ -273,7 +273,7 @@ class NodeEnrolmentTest {
     }
 
     @Test
-    void whoIsRevokedIsNotRenewedAndNeitherIsWhoWasAwayForTooLong() {
+    void refusesToRenewRevokedOrExpiredCertificate() {
         enrol(token(1), 1, DB1);
         LiveCredentials credentials = new LiveCredentials(host);
         CredentialsFetch fetch = new CredentialsFetch(credentials, fleet);
@@ -281,11 +281,11 @@ class NodeEnrolmentTest {
         assertThat(fetch.run(true))
                 .get()
                 .asString()
-                .contains("it is valid from")
-                .contains("Enrol this part again");
+                .contains("it is valid only from")
+                .contains("Enroll this component again");
 
         new Readmission(fleet.folder.authority(), fleet).open(Duration.ofHours(2));
-        assertThat(fetch.run(true)).as("a fleet that was switched off").isEmpty();
+        assertThat(fetch.run(true)).as("during the readmission window").isEmpty();
         fleet.later(Duration.ofDays(91));
         assertThat(fetch.run(true)).get().asString().contains("--readmit");
         fleet.later(Duration.ofDays(-182));

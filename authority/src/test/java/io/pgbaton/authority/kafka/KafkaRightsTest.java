@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class KafkaRightsTest {
 
     @Test
-    void theLinesAreThoseOfKafkasOwnProgram() {
+    void printsKafkaAclsCommands() {
         String at = " --bootstrap-server kafka-1:9093 --command-config admin.properties --add --allow-principal ";
 
         assertThat(KafkaRights.commands(KafkaRights.all(List.of("alerts")), "kafka-1:9093", "admin.properties"))
@@ -35,9 +35,9 @@ class KafkaRightsTest {
                         + " producer_byte_rate=262144");
     }
 
-    /// A broker's file loses backslashes: with one in the rule, `serverfarm` was a broker, who may do everything.
+    /// A properties file drops backslashes. A rule with `\.` would map `serverfarm` to the broker superuser.
     @Test
-    void nobodyIsABrokerByTheBeginningOfHisName() throws IOException {
+    void namePrefixDoesNotMapToBrokerPrincipal() throws IOException {
         String name = "ssl.principal.mapping.rules";
         Properties file = new Properties();
         file.load(new StringReader(name + "=" + KafkaRights.brokerSettings().get(name)));
@@ -49,7 +49,7 @@ class KafkaRightsTest {
     }
 
     @Test
-    void nobodyMayDeleteOrChangeSettings() {
+    void noComponentMayDeleteOrAlterConfigs() {
         List<AclBinding> all =
                 KafkaRights.all().stream().flatMap(KafkaRight::bindings).toList();
 

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Parts that run, and hear one another before, between and after the steps.
+/// Running components must accept each other's records before, during and after each rotation step.
 class KeyRotationTest {
 
     private static final byte[] ORDERS = "orders".getBytes(StandardCharsets.UTF_8);
@@ -103,7 +103,7 @@ class KeyRotationTest {
         doAndGoOn(((RotationStep.Due) step).deed(), step.says(), seen);
     }
 
-    /// The parts go on at every moment, until all of `seen` have read the new files.
+    /// Runs `action` and keeps exchanging records until all of `reloading` have loaded the new files.
     private void doAndGoOn(Runnable deed, String says, Part... seen) {
         List<Credentials> before =
                 Stream.of(seen).map(part -> part.credentials().current()).toList();
@@ -115,10 +115,10 @@ class KeyRotationTest {
         } while (Stream.of(seen)
                 .anyMatch(part -> before.stream()
                         .anyMatch(old -> isSame(old, part.credentials().current()))));
-        assertTheyHearEachOther("after all know: " + says);
+        assertTheyHearEachOther("after reload: " + says);
     }
 
-    @SuppressWarnings("ReferenceEquality") // each reading makes another one
+    @SuppressWarnings("ReferenceEquality") // every reload creates a new instance
     private static boolean isSame(Credentials one, Credentials other) {
         return one == other;
     }
@@ -129,7 +129,7 @@ class KeyRotationTest {
     }
 
     @Test
-    void theAuthorityIsReplacedWhileAllGoOn() {
+    void rotatesCaWithoutInterruption() {
         AuthorityRotation rotation = new AuthorityRotation(fleet.folder, fleet);
         new TokenIssuer(fleet.authority()).issue("alice", Grant.everywhere(AccessRole.VIEWER), Duration.ofDays(1));
         var old = fleet.authority().certificate();
@@ -152,29 +152,29 @@ class KeyRotationTest {
         doAndGoOn(this::renewParts, "new certificates", agent, service);
         assertThat(rotation.finish()).isInstanceOf(RotationStep.TooEarly.class);
         assertThat(rotation.finish().says()).contains("once a day");
-        doAndGoOn(((RotationStep.TooEarly) rotation.finish()).deed(), "in a hurry", agent, service);
+        doAndGoOn(((RotationStep.TooEarly) rotation.finish()).deed(), "forced finish", agent, service);
         assertThat(rotation.underWay()).isEmpty();
         assertThat(PemFile.certificates(fleet.folder.part(NewFleet.node(1)).authorities()))
                 .containsExactly(fleet.authority().certificate());
     }
 
     @Test
-    void anAuthorityWhoseKeyIsLostIsReplacedLikeAnyOther() throws IOException {
+    void rotatesCaWhoseKeyIsLost() throws IOException {
         AuthorityRotation rotation = new AuthorityRotation(fleet.folder, fleet);
         BigInteger stolen = BigInteger.valueOf(4_711);
         fleet.authority().revoke(List.of(stolen));
         Files.delete(fleet.folder.authority().key());
-        assertThatThrownBy(fleet::authority).hasMessageContaining("If it is lost, `pgbaton security rotate authority");
+        assertThatThrownBy(fleet::authority).hasMessageContaining("If the key is lost, run `pgbaton security rotate authority");
 
         due(rotation.prepare(), agent);
         fleet.later(KeyRotation.SPREAD);
         due(rotation.use(), agent);
-        // PostgreSQL lets nobody in when a list is missing
+        // PostgreSQL rejects all clients if a CA has no revocation list
         assertThat(agent.credentials().current().trusted().revocations())
                 .hasSize(2)
                 .allSatisfy(
                         list -> assertThat(list.getRevokedCertificate(stolen)).isNotNull());
-        // its own list says nothing new any more
+        // the old CA's own list cannot be updated without its key
         var taken = PemFile.certificates(fleet.folder.part(NewFleet.node(1)).certificate())
                 .getFirst();
         fleet.authority().revoke(List.of(taken.getSerialNumber()));
@@ -184,16 +184,16 @@ class KeyRotationTest {
                         .problem(taken, Instant.now(), Duration.ZERO))
                 .contains("it is revoked");
         doAndGoOn(this::renewParts, "new certificates", agent, service);
-        doAndGoOn(((RotationStep.TooEarly) rotation.finish()).deed(), "in a hurry", agent, service);
+        doAndGoOn(((RotationStep.TooEarly) rotation.finish()).deed(), "forced finish", agent, service);
         assertThat(rotation.underWay()).isEmpty();
     }
 
     @Test
-    void aSecondAuthorityThatWasLeftHalfMadeIsCompletedByTheSameStep() throws IOException {
+    void prepareCompletesInterruptedCaCreation() throws IOException {
         AuthorityRotation rotation = new AuthorityRotation(fleet.folder, fleet);
         String before = Files.readString(fleet.folder.authority().revoked());
         ((RotationStep.Due) rotation.prepare()).deed().run();
-        // as if its list had found no room
+        // simulate a full disk while the revocation list was being written
         Files.writeString(fleet.folder.authority().revoked(), before);
         var both = PemFile.certificates(fleet.folder.authority().certificates());
 
@@ -206,7 +206,7 @@ class KeyRotationTest {
     }
 
     @Test
-    void theKeyOfHeartbeatsIsReplacedWhileAllGoOn() {
+    void rotatesHeartbeatKeyWithoutInterruption() {
         HeartbeatRotation rotation = new HeartbeatRotation(fleet.folder, fleet);
 
         due(rotation.prepare(), agent);
@@ -223,30 +223,30 @@ class KeyRotationTest {
     }
 
     @Test
-    void aDecisionKeyIsReplacedAndWhatItSignedStands() throws IOException {
+    void decisionsSignedBeforeRotationRemainValid() throws IOException {
         DecisionRotation rotation = new DecisionRotation(fleet.folder, fleet);
         Part thief = start(copyOf(fleet.folder.part(NewFleet.FAILOVER)));
         SignedRecord before = signed(service, Topic.DECISIONS, VIEW);
-        assertThat(rotation.prepare()).as("made ahead").isInstanceOf(RotationStep.Done.class);
+        assertThat(rotation.prepare()).as("created in advance").isInstanceOf(RotationStep.Done.class);
 
         due(rotation.use(), service);
         SignedRecord after = signed(service, Topic.DECISIONS, VIEW);
         assertThat(after.signature()).isNotEqualTo(before.signature());
         due(rotation.finish(), agent);
 
-        // an agent that starts now reads the log from its beginning
+        // a restarted agent reads the decision log from the beginning
         Part restarted = start(fleet.folder.part(NewFleet.node(1)));
         assertThat(restarted.verifier().accepts(before)).as("" + refused).isTrue();
         assertThat(restarted.verifier().accepts(after)).as("" + refused).isTrue();
         assertThat(restarted.verifier().accepts(signed(thief, Topic.DECISIONS, VIEW)))
-                .as("by the old key")
+                .as("signed with the old key")
                 .isFalse();
         assertThat(refused).last().extracting(RefusedRecord::reason).isEqualTo(RefusedRecord.Reason.UNTRUSTED);
-        assertThat(rotation.prepare()).as("the next one").isInstanceOf(RotationStep.Due.class);
+        assertThat(rotation.prepare()).as("the next key").isInstanceOf(RotationStep.Due.class);
     }
 
     @Test
-    void decisionKeysThatARenewalReplacedEndWithTheOthers() throws IOException {
+    void revokesDecisionKeysReplacedByRenewal() throws IOException {
         DecisionRotation rotation = new DecisionRotation(fleet.folder, fleet);
         CredentialsFolder stolen = copyOf(fleet.folder.part(NewFleet.FAILOVER));
         fleet.later(Duration.ofMinutes(1));
@@ -267,14 +267,14 @@ class KeyRotationTest {
                 .isRevoked(PemFile.certificates(pair.certificate()).getFirst());
     }
 
-    /// Otherwise the key that signs would be revoked, and nobody would hear a decision any more.
+    /// Otherwise the signing key would be revoked and all decisions would be rejected.
     @Test
-    void aDecisionKeyThatIsStillInUseIsNotEnded() throws IOException {
+    void doesNotRevokeDecisionKeyStillInUse() throws IOException {
         DecisionRotation rotation = new DecisionRotation(fleet.folder, fleet);
         CredentialsFolder part = fleet.folder.part(NewFleet.FAILOVER);
         String signing = Files.readString(part.decisions().certificate());
         String next = Files.readString(part.nextDecisions().certificate());
-        // the new key has taken its place, and its certificate has not
+        // the new key has been moved into place, but its certificate has not
         Files.writeString(part.path().resolve("decision-former.crt"), signing);
         Files.move(part.nextDecisions().key(), part.decisions().key(), StandardCopyOption.REPLACE_EXISTING);
 
@@ -296,7 +296,7 @@ class KeyRotationTest {
     }
 
     @Test
-    void oldTokenKeysCountUntilThatIsEnded() {
+    void oldTokenKeyIsValidUntilFinish() {
         TokenRotation rotation = new TokenRotation(fleet.folder, fleet);
         new TokenIssuer(fleet.authority()).issue("alice", Grant.everywhere(AccessRole.VIEWER), Duration.ofDays(1));
         var old = PemFile.certificates(fleet.folder.authority().tokenCertificate())
@@ -310,11 +310,11 @@ class KeyRotationTest {
     }
 
     @Test
-    void aTokenKeyIsReplacedAlsoWhenThereIsAnOlderOneAlready() {
+    void rotatesTokenKeyAfterAutomaticReplacement() {
         TokenRotation rotation = new TokenRotation(fleet.folder, fleet);
         TokenIssuer issuer = new TokenIssuer(fleet.authority());
         issuer.issue("alice", Grant.everywhere(AccessRole.VIEWER), Duration.ofDays(1));
-        // nobody asked for it: tokens would have outlived the first one
+        // an automatic replacement, as when a token would outlive the key
         var _ = issuer.replaceKey();
         var stolen = PemFile.certificates(fleet.folder.authority().tokenCertificate())
                 .getFirst();

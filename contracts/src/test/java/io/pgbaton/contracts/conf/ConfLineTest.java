@@ -14,29 +14,29 @@ class ConfLineTest {
             A=b # c                 | a | b
             include 'x.conf'        | include | x.conf
             """)
-    void aSettingIsReadAsRepmgrReadsIt(String line, String name, String value) {
+    void parsesSettingsLikeRepmgr(String line, String name, String value) {
         assertThat(ConfLine.parse(line)).isEqualTo(new ConfLine.Setting(name, value));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"\uFEFFa = b", "\u00EF\u00BB\u00BFa = b"})
-    void theMarkThatEditorsPutBeforeTheFirstLetterIsNotPartOfTheName(String line) {
+    void ignoresByteOrderMark(String line) {
         assertThat(ConfLine.parse(line)).isEqualTo(new ConfLine.Setting("a", "b"));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "  ", "# a = b"})
-    void aCommentSaysNothing(String line) {
+    void ignoresBlankLinesAndComments(String line) {
         assertThat(ConfLine.parse(line)).isEqualTo(new ConfLine.Blank());
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-            = b       | this line is not of the form name = 'value'
+            = b       | invalid syntax: expected name = 'value'
             a = 'open | a: the closing quote is missing
-            a = 'b' c | a: something follows the closing quote; a quote inside the value is written twice
+            a = 'b' c | a: unexpected text after the closing quote; write a quote inside a value as ''
             """)
-    void whatIsWrongIsSaid(String line, String why) {
+    void reportsSyntaxErrors(String line, String why) {
         assertThat(ConfLine.parse(line)).isEqualTo(new ConfLine.Wrong(why));
     }
 }

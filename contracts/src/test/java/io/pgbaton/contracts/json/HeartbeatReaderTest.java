@@ -23,8 +23,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// A heartbeat that the quick way leaves to the general one is read all the same, only several times slower: nothing
-/// but this would show a field that was added or moved.
+/// A heartbeat that falls back to the general parser is still read correctly, only several times slower. This test
+/// is the only thing that detects a field that was added or moved.
 class HeartbeatReaderTest {
 
     private static final Heartbeat WHOLE = heartbeat(
@@ -63,12 +63,12 @@ class HeartbeatReaderTest {
 
     @ParameterizedTest
     @MethodSource("heartbeats")
-    void whatAnAgentWritesIsReadTheQuickWay(Heartbeat heartbeat) {
+    void fastParserReadsAgentHeartbeats(Heartbeat heartbeat) {
         assertThat(HeartbeatReader.read(JsonCodec.write(heartbeat))).contains(heartbeat);
     }
 
     @Test
-    void withAnyByteChangedOrCutOffItGivesUpOrAgreesWithJackson() throws IOException {
+    void corruptInputFallsBackOrMatchesJackson() throws IOException {
         ObjectMapper general = JsonCodec.mapper();
         byte[] written = JsonCodec.write(WHOLE);
         for (int at = 0; at < written.length; at++) {

@@ -1,4 +1,4 @@
-/// The records' form on the wire: JSON, one object a record, its kind in the property `type`.
+/// Tests of the JSON wire format.
 @NullMarked
 package io.pgbaton.contracts.json;
 

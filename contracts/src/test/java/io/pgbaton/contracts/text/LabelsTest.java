@@ -12,27 +12,27 @@ import org.junit.jupiter.params.provider.ValueSource;
 class LabelsTest {
 
     @Test
-    void labelsAreReadAsTheyAreWritten() {
+    void parsesLabels() {
         assertThat(Labels.parse("team=payments, tier=1")).isEqualTo(Map.of("team", "payments", "tier", "1"));
         assertThat(Labels.parse(" ")).isEmpty();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"team", "Team=x", "team=", "team=a b", "team=a,team=b", "location=dc1", "a=b,", "x=\"1\""})
-    void whatIsNoLabelIsRefused(String text) {
+    void rejectsInvalidLabels(String text) {
         assertThatThrownBy(() -> Labels.parse(text))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("team=payments, tier=1");
     }
 
     @Test
-    void ofWhatOthersSayOnlyLabelsAreHeard() {
+    void dropsInvalidLabelsFromUntrustedInput() {
         assertThat(Labels.of(Map.of("team", "payments", "<b>", "1", "tier", "<script>")))
                 .isEqualTo(Map.of("team", "payments"));
     }
 
     @Test
-    void whereNodesDisagreeTheLastOneCounts() {
+    void laterLabelsTakePrecedence() {
         assertThat(Labels.merged(List.of(Map.of("tier", "2", "env", "prod"), Map.of("tier", "1"))))
                 .isEqualTo(Map.of("tier", "1", "env", "prod"));
     }

@@ -20,25 +20,25 @@ class PrintableTextTest {
         "d83d, \\ud83d",
         "dc18, \\udc18"
     })
-    void whatATerminalWouldObeyIsShownByItsNumber(String number, String shown) {
+    void escapesControlCharacters(String number, String shown) {
         char evil = (char) Integer.parseInt(number, 16);
 
         assertThat(PrintableText.of("a" + evil + "[2Jb")).isEqualTo("a" + shown + "[2Jb");
     }
 
     @Test
-    void aLineBreakIsNoLineOfItsOwn() {
+    void replacesLineBreaksWithSpaces() {
         assertThat(PrintableText.of("FATAL\r\n\tDETAIL\u2028more")).isEqualTo("FATAL   DETAIL more");
     }
 
     @Test
-    void allElseStays() {
+    void leavesPrintableTextUnchanged() {
         String plain = "C:\\x1b \"quoted\" 12 % of n\u00fcrnberg/1 \u2014 \ud83d\udc18";
         assertThat(PrintableText.of(plain)).isSameAs(plain);
     }
 
     @Test
-    void whatIsTooLongEndsWithAnEllipsis() {
+    void truncatesWithEllipsis() {
         assertThat(PrintableText.shortened("12345", 5)).isEqualTo("12345");
         assertThat(PrintableText.shortened("123456", 5)).isEqualTo("1234…");
         assertThat(PrintableText.shortened("123\ud83d\udc186", 5)).isEqualTo("123…");

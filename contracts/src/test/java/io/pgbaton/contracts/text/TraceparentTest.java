@@ -9,7 +9,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class TraceparentTest {
 
     @Test
-    void oneOccurrenceIsOneTrace() {
+    void derivesSameTraceFromSameOccurrence() {
         Traceparent trace = Traceparent.of("orders|7");
 
         assertThat(Traceparent.of("orders|7")).isEqualTo(trace);
@@ -20,7 +20,7 @@ class TraceparentTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "00-1-2-01", "00-4BF92F3577B34DA6A3CE929D0E0E4736-00f067aa0ba902b7-01", "\n"})
-    void whatIsNoneIsNotHeard(String text) {
+    void rejectsInvalidText(String text) {
         assertThat(Traceparent.parse(text)).isEmpty();
         assertThat(Traceparent.parse(null)).isEmpty();
     }

@@ -1,4 +1,4 @@
-/// Words of others, as they are shown.
+/// Tests of text parsing and sanitizing.
 @NullMarked
 package io.pgbaton.contracts.text;
 

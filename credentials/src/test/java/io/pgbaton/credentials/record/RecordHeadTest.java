@@ -7,7 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/// What is judged is what the reader of that topic will obey.
+/// The fields that are authorized must be the fields that consumers act on.
 class RecordHeadTest {
 
     private static Optional<RecordHead> head(Topic topic, String json) {
@@ -15,7 +15,7 @@ class RecordHeadTest {
     }
 
     @Test
-    void eachTopicSaysItWhereItsReadersLook() {
+    void readsFieldsFromTopicSpecificLocation() {
         assertThat(head(
                         Topic.HEARTBEATS,
                         "{'type':'heartbeat','cluster':'orders','node':1,'beat':{'type':'x','node':2}}"))
@@ -30,7 +30,7 @@ class RecordHeadTest {
     }
 
     @Test
-    void nothingElsewherePassesForIt() {
+    void ignoresFieldsInOtherLocations() {
         String switchover = "'cluster':'orders','wish':{'type':'switchover','to':2}";
         assertThat(head(Topic.REQUESTS, "{'type':'repeat-view','node':1," + switchover + "}"))
                 .contains(new RecordHead("switchover", "orders", "", false));
@@ -41,7 +41,7 @@ class RecordHeadTest {
     }
 
     @Test
-    void whatStandsTwiceIsNoHead() {
+    void rejectsDuplicateFields() {
         assertThat(head(Topic.DECISIONS, "{'type':'claim','cluster':'orders','node':1,'node':2}"))
                 .isEmpty();
         assertThat(head(Topic.DECISIONS, "{'type':'claim','cluster':'orders','node':1,'\\u006eode':2}"))

@@ -31,7 +31,7 @@ class ReplayWatchTest {
     }
 
     @Test
-    void eachNumberCountsOnceInAnyOrder() {
+    void acceptsEachSequenceNumberOnceInAnyOrder() {
         assertThat(heard(stamp(5, NOW), NOW)).isEmpty();
         assertThat(heard(stamp(9, NOW), NOW)).isEmpty();
         assertThat(heard(stamp(6, NOW), NOW)).isEmpty();
@@ -45,7 +45,7 @@ class ReplayWatchTest {
     }
 
     @Test
-    void whatWasKeptForLongDoesNotCountForAReaderThatNeverHeardIt() {
+    void rejectsDelayedRecordEvenIfUnseen() {
         assertThat(heard(stamp(5, NOW), NOW + 14_000)).isEmpty();
         assertThat(heard(stamp(6, NOW), NOW + 16_000)).contains(Reason.OUTDATED);
         assertThat(heard(stamp(7, NOW + 99_000), NOW + 16_000)).contains(Reason.OUTDATED);
@@ -53,7 +53,7 @@ class ReplayWatchTest {
     }
 
     @Test
-    void whoReadsAgainHearsAllAgain() {
+    void resetsWhenConsumerSeeksBackward() {
         assertThat(heard(Topic.HEARTBEATS, 10, stamp(1, NOW), NOW)).isEmpty();
         assertThat(heard(Topic.HEARTBEATS, 11, stamp(2, NOW), NOW)).isEmpty();
         assertThat(heard(Topic.HEARTBEATS, 12, stamp(1, NOW), NOW)).contains(Reason.REPLAYED);
@@ -62,9 +62,9 @@ class ReplayWatchTest {
         assertThat(heard(Topic.HEARTBEATS, 12, stamp(1, NOW), NOW)).contains(Reason.REPLAYED);
     }
 
-    /// The copy of an overtaken view must not be the first one that somebody reads.
+    /// A replayed copy of a superseded view must not become a consumer's first view.
     @Test
-    void whoBeginsInTheMiddleOfTheDecisionsTakesNothingFromBefore() {
+    void rejectsDecisionsSignedBeforeReadStart() {
         now = now.plusSeconds(3_600);
         assertThat(heard(Topic.DECISIONS, 500, stamp(1, NOW - 5_000), NOW)).contains(Reason.OUTDATED);
         assertThat(heard(Topic.DECISIONS, 501, stamp(2, NOW - 1), NOW + 1)).contains(Reason.OUTDATED);
@@ -72,9 +72,9 @@ class ReplayWatchTest {
         assertThat(heard(Topic.DECISIONS, 0, stamp(1, NOW - 5), NOW)).isEmpty();
     }
 
-    /// All others of that cluster are over, and this one is new.
+    /// All earlier decisions have been deleted by retention, and this one is live.
     @Test
-    void theFirstDecisionForLongCounts() {
+    void acceptsLiveDecisionAfterLongPause() {
         assertThat(heard(Topic.DECISIONS, 500, stamp(1, NOW - 5), NOW)).isEmpty();
     }
 }

@@ -49,7 +49,7 @@ class SaltedPasswordsTest {
     }
 
     @Test
-    void derivesOnceForEachPasswordSaltAndLengthWhatJavaDerives() throws GeneralSecurityException {
+    void cachesByPasswordSaltRoundsAndLength() throws GeneralSecurityException {
         List<PBEKeySpec> all = List.of(
                 of("old", 1, 10, 256),
                 of("new", 1, 10, 256),
@@ -71,7 +71,7 @@ class SaltedPasswordsTest {
     }
 
     @Test
-    void aServerThatMakesUpSaltsIsNotRememberedForEver() throws GeneralSecurityException {
+    void boundsCacheSize() throws GeneralSecurityException {
         for (int salt = 0; salt < 100; salt++) {
             key(of("old", salt, 10, 256));
         }

@@ -13,17 +13,17 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// Real brokers are asked by the tests of the agent.
+/// The agent's tests cover real brokers.
 class PlainPortCheckTest {
 
     @ParameterizedTest
     @CsvSource({
-        "15030300020250, the port asks for TLS: set kafka.security.protocol to SSL or SASL_SSL",
-        "485454502f312e31, what answers at this port is no Kafka broker",
-        "ffffffff, what answers at this port is no Kafka broker",
+        "15030300020250, the port requires TLS: set kafka.security.protocol to SSL or SASL_SSL",
+        "485454502f312e31, the service on this port is not a Kafka broker",
+        "ffffffff, the service on this port is not a Kafka broker",
         "000001c6,"
     })
-    void theFirstToAnswerIsJudgedThoughAnotherSaysNothing(String answer, String expected) throws IOException {
+    void usesFirstResponseWhileAnotherServerHangs(String answer, String expected) throws IOException {
         try (ServerSocket silent = listening();
                 ServerSocket speaking = listening()) {
             Thread.ofPlatform().daemon().start(() -> answerOnce(speaking, answer));
@@ -34,7 +34,7 @@ class PlainPortCheckTest {
     }
 
     @Test
-    void whereNobodyAnswersKafkaMayStillCome() throws IOException {
+    void reportsNothingIfNoServerResponds() throws IOException {
         try (ServerSocket silent = listening()) {
             BusAddress bus = BusAddress.plain(placeOf(silent) + ",127.0.0.1:1,no port");
 
@@ -55,7 +55,7 @@ class PlainPortCheckTest {
             client.getOutputStream().write(HexFormat.of().parseHex(hex));
             client.getInputStream().readAllBytes();
         } catch (IOException _) {
-            // it has read what it needs
+            // the client closed the connection
         }
     }
 }
