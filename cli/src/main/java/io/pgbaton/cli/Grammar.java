@@ -74,7 +74,7 @@ import java.util.stream.Collectors;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 
-/// Which objects there are and what can be done with them.
+/// Builds the tree of commands. Each command is an object (`cluster`) followed by a verb (`show`).
 final class Grammar {
 
     private final Session session;
@@ -87,25 +87,25 @@ final class Grammar {
         this.root = new CommandLine(options);
     }
 
-    /// All of it, with its help: for completion, and to say what is wrong with a command.
+    /// Returns the complete tree with help text, for `--help`, shell completion and usage errors.
     static CommandLine whole(GlobalOptions options, Session session) {
         return Help.dress(new Grammar(options, session, name -> true).objects());
     }
 
-    /// Only the objects and verbs that occur in `words`, without help: reading the options of all verbs would
-    /// cost more than everything else in a start.
+    /// Returns only the objects and verbs that occur in `words`, without help text. Building the options of every
+    /// verb would dominate startup time.
     static CommandLine named(Set<String> words, GlobalOptions options, Session session) {
         return new Grammar(options, session, words::contains).objects();
     }
 
-    /// A verb; `also` are the aliases that its command declares.
+    /// A verb. `aliases` must match the aliases that its command class declares.
     private record Entry(String name, Function<Session, Verb> maker, List<String> also, boolean hidden) {
 
         Entry(String name, Function<Session, Verb> maker, String... also) {
             this(name, maker, List.of(also), false);
         }
 
-        /// Left out of help: another object's verb, which repmgr has here, too.
+        /// Creates a hidden entry for another object's verb that repmgr also accepts here.
         static Entry alias(String name, Function<Session, Verb> maker) {
             return new Entry(name, maker, List.of(), true);
         }
@@ -121,12 +121,12 @@ final class Grammar {
         }
         object(
                 "audit",
-                "who asked for what",
+                "Inspect the audit log",
                 new Entry("show", AuditShowCommand::new),
                 new Entry("verify", AuditVerifyCommand::new));
         object(
                 "cluster",
-                "a cluster, or the whole fleet",
+                "Inspect and manage clusters",
                 new Entry("show", ClusterShowCommand::new),
                 new Entry("topology", ClusterTopologyCommand::new),
                 new Entry("watch", ClusterWatchCommand::new),
@@ -142,13 +142,13 @@ final class Grammar {
                 new Entry("accept-loss", ClusterAcceptLossCommand::new));
         object(
                 "completion",
-                "completion for a shell",
+                "Generate a shell completion script",
                 new Entry("bash", mine -> new BashCompletionCommand(mine, () -> whole(new GlobalOptions(), mine))),
                 new Entry("zsh", mine -> new ZshCompletionCommand(mine, () -> whole(new GlobalOptions(), mine))),
                 new Entry("fish", mine -> new FishCompletionCommand(mine, () -> whole(new GlobalOptions(), mine))));
         object(
                 "daemon",
-                "the agent of this host, and as repmgr has them, the verbs of service",
+                "Control the agent on this host (status, pause and unpause are aliases for the service commands)",
                 new Entry("start", DaemonStartCommand::new),
                 new Entry("stop", DaemonStopCommand::new),
                 new Entry("status", ServiceStatusCommand::new),
@@ -156,12 +156,12 @@ final class Grammar {
                 new Entry("unpause", ServiceUnpauseCommand::new, "resume"));
         object(
                 "fleet",
-                "all clusters, a line each",
+                "Summarize all clusters, one line each",
                 new Entry("show", FleetShowCommand::new),
                 new Entry("watch", FleetWatchCommand::new));
         object(
                 "node",
-                "one node",
+                "Inspect and manage one node",
                 new Entry("status", NodeStatusCommand::new),
                 new Entry("check", NodeCheckCommand::new),
                 new Entry("rejoin", NodeRejoinCommand::new),
@@ -169,7 +169,7 @@ final class Grammar {
                 new Entry("enrol", NodeEnrolCommand::new));
         object(
                 "notify",
-                "who is told what happens",
+                "Manage notifications",
                 new Entry("log", NotifyLogCommand::new),
                 new Entry("incidents", NotifyIncidentsCommand::new),
                 new Entry("silence", NotifySilenceCommand::new),
@@ -182,14 +182,14 @@ final class Grammar {
                 new Entry("replay", NotifyReplayCommand::new));
         object(
                 List.of("primary", "master"),
-                "the primary of a cluster",
+                "Manage the primary of a cluster",
                 new Entry("register", PrimaryRegisterCommand::new),
                 new Entry("unregister", PrimaryUnregisterCommand::new),
                 Entry.alias("check", NodeCheckCommand::new),
                 Entry.alias("status", NodeStatusCommand::new));
         object(
                 "security",
-                "the fleet's certificates and keys",
+                "Manage certificates and keys",
                 new Entry("init", SecurityInitCommand::new),
                 new Entry("status", SecurityStatusCommand::new),
                 new Entry("join", SecurityJoinCommand::new),
@@ -200,13 +200,13 @@ final class Grammar {
                 new Entry("kafka", SecurityKafkaCommand::new));
         object(
                 "service",
-                "what pgbaton does by itself",
+                "Inspect and control automatic failover",
                 new Entry("status", ServiceStatusCommand::new),
                 new Entry("pause", ServicePauseCommand::new),
                 new Entry("unpause", ServiceUnpauseCommand::new, "resume"));
         object(
                 "standby",
-                "the standbys of a cluster",
+                "Manage the standbys of a cluster",
                 new Entry("clone", StandbyCloneCommand::new),
                 new Entry("register", StandbyRegisterCommand::new),
                 new Entry("unregister", StandbyUnregisterCommand::new),
@@ -217,16 +217,16 @@ final class Grammar {
                 Entry.alias("status", NodeStatusCommand::new));
         object(
                 "token",
-                "what persons and programs log in with",
+                "Manage access tokens",
                 new Entry("create", TokenCreateCommand::new),
                 new Entry("link", TokenLinkCommand::new),
                 new Entry("revoke", TokenRevokeCommand::new));
         object(
                 "witness",
-                "the witnesses of a cluster",
+                "Manage the witnesses of a cluster",
                 new Entry("register", WitnessRegisterCommand::new),
                 new Entry("unregister", WitnessUnregisterCommand::new));
-        // as repmgr reads its log levels
+        // repmgr accepts log levels in any letter case.
         return root.setCaseInsensitiveEnumValuesAllowed(true);
     }
 
@@ -247,7 +247,7 @@ final class Grammar {
         }
         CommandLine object = new CommandLine(CommandSpec.create());
         object.getCommandSpec().usageMessage().description(description + ": " + shown(verbs));
-        // Into the root first: a command inherits options only from where it already hangs.
+        // Add the object to the root first: a subcommand inherits options only from the parents it already has.
         root.addSubcommand(
                 names.getFirst(), object, names.subList(1, names.size()).toArray(String[]::new));
         for (Entry verb : verbs) {

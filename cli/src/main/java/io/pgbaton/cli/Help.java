@@ -10,7 +10,7 @@ import java.util.Set;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 
-/// How `--help` looks: the same for every command, with its exit codes, and examples.
+/// Gives the `--help` output of every command the same layout, and adds exit codes and examples.
 final class Help {
 
     private static final List<ExitCode> COMMON =
@@ -25,11 +25,11 @@ final class Help {
                 .footer(
                         "",
                         "Examples:",
-                        "  pgbaton cluster show                              the whole fleet",
-                        "  pgbaton cluster show orders                       one cluster, its nodes and its issues",
-                        "  pgbaton cluster event --cluster orders            what happened lately",
-                        "  pgbaton standby switchover --cluster orders       the best standby becomes primary",
-                        "  pgbaton standby switchover --help                 all about one command");
+                        "  pgbaton cluster show                              Show all clusters",
+                        "  pgbaton cluster show orders                       Show the nodes and issues of one cluster",
+                        "  pgbaton cluster event --cluster orders            Show recent events",
+                        "  pgbaton standby switchover --cluster orders       Switch over to the best standby",
+                        "  pgbaton standby switchover --help                 Show help for one command");
         endings(root.getCommandSpec(), Set.of(ExitCode.values()));
         root.getSubcommands().values().forEach(Help::dressObject);
         return root;

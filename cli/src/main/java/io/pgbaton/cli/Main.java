@@ -26,7 +26,8 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.UnmatchedArgumentException;
 
-/// `pgbaton`: reads the command, runs it, and turns its end into an exit code and at most one line.
+/// Entry point of `pgbaton`. Parses and runs a command, and reports a failure as an exit code and one line on
+/// stderr.
 public final class Main {
 
     private final ProcessEnvironment process;
@@ -61,13 +62,13 @@ public final class Main {
         } catch (CredentialsProblem e) {
             return fail(ExitCode.BAD_CONFIG, String.valueOf(e.getMessage()));
         } catch (RuntimeException e) {
-            // A record with a hole in it, from another version, or a defect here: still one line.
+            // An incomplete record from another version, or a bug. Still report it on one line.
             session.detail(stackOf(e));
-            return fail(ExitCode.INTERNAL, "internal error, --verbose shows where: " + e);
+            return fail(ExitCode.INTERNAL, "internal error (use --verbose for a stack trace): " + e);
         }
     }
 
-    /// By the few words that it has; only for help, and when it is wrong, by the whole grammar.
+    /// Parses with a minimal command tree, and falls back to the full tree only for help and usage errors.
     private ParseResult parse(GlobalOptions options, Session session, String... arguments) {
         try {
             Set<String> words = new HashSet<>(Arrays.asList(arguments));
@@ -76,7 +77,7 @@ public final class Main {
                 return parsed;
             }
         } catch (ParameterException _) {
-            // said below, by a grammar that knows what else there is
+            // Reported below, where the full tree can suggest alternatives.
         }
         CommandLine whole = Grammar.whole(options, session);
         whole.setColorScheme(
@@ -136,7 +137,7 @@ public final class Main {
         if (e instanceof UnmatchedArgumentException unmatched
                 && !unmatched.getUnmatched().isEmpty()) {
             String wrong = unmatched.getUnmatched().getFirst();
-            String word = "there is no \"" + wrong + "\" here";
+            String word = "unknown command or option \"" + wrong + "\"";
             Optional<String> instead = RepmgrHabits.instead(e.getCommandLine(), wrong);
             if (instead.isPresent()) {
                 return word + ": " + instead.get();
@@ -145,9 +146,9 @@ public final class Main {
                     ? word
                     : word + ", did you mean " + unmatched.getSuggestions().getFirst() + "?";
         }
-        String line = String.valueOf(e.getMessage()).lines().findFirst().orElse("bad option");
+        String line = String.valueOf(e.getMessage()).lines().findFirst().orElse("invalid option");
         String plain = line.startsWith("Error: ") ? line.substring("Error: ".length()) : line;
-        return plain.replace(" is not an int", " is no whole number, or too large a one");
+        return plain.replace(" is not an int", " is not an integer or is too large");
     }
 
     private static String stackOf(RuntimeException e) {

@@ -15,7 +15,7 @@ import java.time.ZoneOffset;
 import java.util.Map;
 import picocli.CommandLine;
 
-/// Writes the manual pages of the distribution, at build time: `ManPages DIRECTORY VERSION`.
+/// Generates the man pages at build time. Usage: `ManPages DIRECTORY VERSION`.
 public final class ManPages {
 
     private ManPages() {}
@@ -28,7 +28,7 @@ public final class ManPages {
         }
     }
 
-    /// All of it, of a command line that is not run.
+    /// Returns the full command tree, for inspection only.
     static CommandLine grammar() {
         PrintWriter nowhere = new PrintWriter(Writer.nullWriter());
         ProcessEnvironment.Screen screen =

@@ -1,4 +1,4 @@
-/// The command line: `pgbaton OBJECT VERB`, in the grammar of repmgr.
+/// The `pgbaton OBJECT VERB` command line, modeled on repmgr's.
 @NullMarked
 package io.pgbaton.cli;
 

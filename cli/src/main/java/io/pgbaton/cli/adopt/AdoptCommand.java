@@ -12,15 +12,15 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/// `pgbaton adopt`: takes a node, and in the end its cluster, over from repmgr.
+/// `pgbaton adopt`: migrates a node, and finally its cluster, from repmgr to pgbaton.
 @Command(
         name = "adopt",
         description = {
-            "Takes a running repmgr cluster over without restarting PostgreSQL.",
-            "On each node's host it looks at the node and its cluster, says what has to be mended and why, and writes "
-                    + "agent.conf. That changes nothing that runs: repmgrd goes on, and --undo takes it back.",
-            "When repmgrd is stopped and the agents run, --finish registers the primary; the standbys join. Run it as "
-                    + "root or as the user that owns the data directory. -f is the node's repmgr.conf."
+            "Migrates a running repmgr cluster to pgbaton without restarting PostgreSQL.",
+            "Run it on each node's host. It checks the node and its cluster, reports problems to fix, and writes "
+                    + "agent.conf. Running processes, including repmgrd, are not affected. Use --undo to revert this step.",
+            "Then stop repmgrd, start the agents, and use --finish to register the primary. The standbys join "
+                    + "automatically. Run it as root or as the owner of the data directory. -f specifies the node's repmgr.conf."
         },
         footer = {
             "",
@@ -34,37 +34,37 @@ public final class AdoptCommand implements Verb {
 
     private final Session session;
 
-    @Option(names = "--bus", paramLabel = "HOST:PORT[,...]", description = "Kafka's bootstrap servers, for agent.conf")
+    @Option(names = "--bus", paramLabel = "HOST:PORT[,...]", description = "Kafka bootstrap servers to write to agent.conf")
     private @Nullable String bus;
 
     @Option(
             names = "--bus-conf",
             paramLabel = "FILE",
-            description = "holds the kafka.* settings for a Kafka with logins or TLS; agent.conf includes it")
+            description = "File with the kafka.* authentication and TLS settings, to include in agent.conf")
     private @Nullable Path busConf;
 
     @Option(
             names = "--http-listen",
             paramLabel = "HOST:PORT",
-            description = "where the agent answers; the host of conninfo and 8008 unless told")
+            description = "Listen address of the agent (default: the host in conninfo, port 8008)")
     private @Nullable String httpListen;
 
     @Option(
             names = "--secret-file",
             paramLabel = "FILE",
-            description = "holds the cluster's secret, the same on every node (openssl rand -hex 32)")
+            description = "File with the cluster secret, which must be the same on every node (openssl rand -hex 32)")
     private @Nullable Path secretFile;
 
     @Option(
             names = "--join",
             paramLabel = "TOKEN",
             description =
-                    "what `pgbaton security join` printed for this node: gives the agent its certificate and keys")
+                    "Join token from `pgbaton security join`, used to obtain the agent's certificate and keys")
     private @Nullable String join;
 
     @Option(
             names = "--insecure",
-            description = "without certificates, although others reach the agent: they can then stop, move and read"
+            description = "Run the agent without certificates. Anyone who can reach it can then stop, reconfigure and read"
                     + " this server")
     private boolean insecure;
 
@@ -72,18 +72,18 @@ public final class AdoptCommand implements Verb {
             names = "--output",
             paramLabel = "FILE",
             defaultValue = "/etc/pgbaton/agent.conf",
-            description = "the agent.conf to write (${DEFAULT-VALUE})")
+            description = "Path of the agent.conf to write (default: ${DEFAULT-VALUE})")
     private Path output = Path.of("/etc/pgbaton/agent.conf");
 
-    @Option(names = "--force", description = "overwrite, or with --undo remove, a file that adopt has not made")
+    @Option(names = "--force", description = "Overwrite (or with --undo, remove) a file that adopt did not create")
     private boolean force;
 
     @Option(
             names = "--undo",
-            description = "take agent.conf away again; repmgr goes on. Until --finish, while the agent does not run")
+            description = "Remove agent.conf and leave the node to repmgr. Only possible before --finish, with the agent stopped")
     private boolean undo;
 
-    @Option(names = "--finish", description = "register the primary, once, when repmgrd is stopped and the agents run")
+    @Option(names = "--finish", description = "Register the primary. Run once, after stopping repmgrd and starting the agents")
     private boolean finish;
 
     @Mixin
@@ -101,7 +101,7 @@ public final class AdoptCommand implements Verb {
     @Override
     public ExitCode call() {
         if (undo && finish) {
-            throw CommandFailed.badConfig("--undo and --finish cannot be given together");
+            throw CommandFailed.badConfig("--undo and --finish cannot be used together");
         }
         AdoptedNode adopted = AdoptedNode.of(session, output);
         if (undo) {

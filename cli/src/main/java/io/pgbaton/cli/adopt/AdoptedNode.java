@@ -6,7 +6,7 @@ import io.pgbaton.contracts.adopt.Survey;
 import io.pgbaton.contracts.id.ClusterId;
 import java.nio.file.Path;
 
-/// This host's node: its repmgr.conf, and the agent.conf that is made of it, empty when there is none yet.
+/// The local node's repmgr.conf and the agent.conf generated from it, which is empty if it does not exist yet.
 record AdoptedNode(ConfLines repmgr, ConfLines agent, AgentProgram program) {
 
     static AdoptedNode of(Session session, Path agentConf) {
@@ -24,12 +24,12 @@ record AdoptedNode(ConfLines repmgr, ConfLines agent, AgentProgram program) {
         return repmgr.get("data_directory").orElse("");
     }
 
-    /// As the command names it, else as agent.conf does already.
+    /// Returns the cluster name from the command line, or else from the existing agent.conf.
     ClusterId cluster(Session session) {
         return session.namedCluster()
                 .or(() -> agent.get("cluster").map(Session::parseCluster))
                 .orElseThrow(() -> CommandFailed.badConfig(
-                        "what is the cluster to be called? repmgr has no name for it: give --cluster NAME, the same on"
+                        "a cluster name is required because repmgr does not have one: specify the same --cluster NAME on"
                                 + " every node"));
     }
 }

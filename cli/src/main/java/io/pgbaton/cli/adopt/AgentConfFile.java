@@ -10,11 +10,11 @@ import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.function.Consumer;
 
-/// The agent.conf that adopt writes, whole or not at all, and takes away again.
+/// Atomically writes or removes the agent.conf that `adopt` generates.
 record AgentConfFile(Path file) {
 
-    /// Readable by the group that owns the data directory: the file may hold the cluster's secret. `check` looks at it
-    /// before it is there.
+    /// Writes the file, readable only by its owner and the data directory's group because it may contain the
+    /// cluster secret. `check` validates the temporary file before it is moved into place.
     void write(String text, String dataDirectory, Consumer<Path> check) {
         Path beside = file.resolveSibling(file.getFileName() + ".new");
         try {
@@ -31,7 +31,7 @@ record AgentConfFile(Path file) {
             Files.move(beside, file, StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException e) {
             throw CommandFailed.badConfig(
-                    file + " cannot be written (" + e + "): be root, or give another place with --output");
+                    "cannot write " + file + " (" + e + "): run as root, or choose another path with --output");
         } finally {
             removeIfThere(beside);
         }
@@ -41,7 +41,7 @@ record AgentConfFile(Path file) {
         try {
             Files.deleteIfExists(beside);
         } catch (IOException e) {
-            // said already: its folder cannot be written
+            // The directory is not writable, which has already been reported.
         }
     }
 
@@ -56,7 +56,7 @@ record AgentConfFile(Path file) {
                 view.setGroup(owners.group());
             }
         } catch (IOException e) {
-            // the data directory is out of reach: the file stays this user's
+            // The data directory is not accessible, so the file keeps the current user's group.
         }
     }
 
@@ -64,7 +64,7 @@ record AgentConfFile(Path file) {
         try {
             Files.delete(file);
         } catch (IOException e) {
-            throw CommandFailed.badConfig(file + " cannot be removed (" + e + ")");
+            throw CommandFailed.badConfig("cannot remove " + file + " (" + e + ")");
         }
     }
 }

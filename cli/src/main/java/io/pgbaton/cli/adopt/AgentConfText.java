@@ -4,35 +4,35 @@ import io.pgbaton.contracts.adopt.Survey;
 import io.pgbaton.credentials.renewal.CertificateHosts;
 import java.nio.file.Path;
 
-/// A node's agent.conf, as adopt writes it.
+/// Renders the agent.conf that `adopt` writes for a node.
 record AgentConfText(Place place, Survey survey) {
 
     static final String MARK = "# Made by pgbaton adopt";
 
-    /// What repmgr.conf does not know.
+    /// The settings that repmgr.conf has no equivalent for.
     record Place(Path repmgrConf, String cluster, Kafka kafka, String httpListen, AgentProof proof) {
 
-        /// Only this host reaches the agent.
+        /// Whether the agent is reachable only from this host.
         boolean isLoopback() {
             return CertificateHosts.isLoopback(httpListen.replaceFirst(":\\d+$", ""));
         }
     }
 
-    /// `conf` is the file with login and TLS, empty for none.
+    /// `conf` is the file with authentication and TLS settings, or empty if there is none.
     record Kafka(String bus, String conf) {}
 
     String text() {
         return write(place.proof().secret());
     }
 
-    /// The same for a person to read: the secret is not in it.
+    /// Returns the text with the secret masked, for display.
     String shown() {
         return write(place.proof().secret().isEmpty() ? "" : "…");
     }
 
     private String write(String secret) {
         StringBuilder text = new StringBuilder();
-        text.append(MARK).append(" from ").append(place.repmgrConf()).append("; what it means: conf/agent.conf\n\n");
+        text.append(MARK).append(" from ").append(place.repmgrConf()).append("; see conf/agent.conf for all settings\n\n");
         setting(text, "cluster", place.cluster(), "");
         setting(text, "bus", place.kafka().bus(), "");
         if (!place.kafka().conf().isEmpty()) {
@@ -44,20 +44,20 @@ record AgentConfText(Place place, Survey survey) {
                 .ifPresent(
                         folder -> setting(text, "credentials", folder.toString(), proof.made() ? AgentProof.MADE : ""));
         if (proof.insecure()) {
-            setting(text, "insecure", "yes", "  # others may reach this agent without certificates");
+            setting(text, "insecure", "yes", "  # allows remote access to this agent without certificates");
         }
         if (!secret.isEmpty()) {
             setting(text, "cluster_secret", secret, "");
         } else if (proof.credentials().isEmpty()) {
-            text.append("# the same on every node, 16 characters or more\n#cluster_secret=''\n");
+            text.append("# Must be the same on every node and at least 16 characters long\n#cluster_secret=''\n");
         }
         text.append('\n');
         survey.settings().taken().forEach(one -> setting(text, one.name(), one.value(), note(one)));
         return text.toString();
     }
 
-    /// With credentials a node believes no other's server that does not show its own, unless conninfo says something
-    /// else of TLS.
+    /// Whether the node will verify other servers' certificates. It does so if it has credentials, unless conninfo
+    /// sets `sslmode`.
     boolean wantsServersCertificates() {
         return place.proof().credentials().isPresent()
                 && survey.settings().taken().stream()

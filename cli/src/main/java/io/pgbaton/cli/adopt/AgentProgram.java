@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// `pgbaton-agent`, beside this program: it alone can ask PostgreSQL.
+/// Runs `pgbaton-agent` from the same installation, because only the agent can query PostgreSQL.
 final class AgentProgram {
 
     private static final long PATIENCE_SECONDS = 120;
@@ -24,30 +24,29 @@ final class AgentProgram {
         this.program = program;
     }
 
-    /// The launcher says where the installation is.
+    /// Locates the agent through `PGBATON_HOME`, which the launcher script sets.
     static AgentProgram of(Map<String, String> environment) {
         String home = environment.getOrDefault("PGBATON_HOME", "");
         Path program = Path.of(home, "bin", "pgbaton-agent");
         if (home.isEmpty() || !Files.isExecutable(program)) {
-            throw CommandFailed.badConfig("there is no " + program + ", which asks PostgreSQL: run adopt by the pgbaton"
-                    + " of an installation (see docs/installing.md)");
+            throw CommandFailed.badConfig("cannot find " + program + ", which is needed to query PostgreSQL: run adopt from a complete pgbaton installation (see docs/installation/agents.md)");
         }
         return new AgentProgram(program);
     }
 
-    /// Looks at the node of `repmgrConf`, as the user that owns `dataDirectory` when root runs this: the passfile is
-    /// that user's.
+    /// Inspects the node of `repmgrConf`. Root runs the agent as the owner of `dataDirectory`, so that it uses that
+    /// user's password file.
     Survey survey(Path repmgrConf, String dataDirectory) {
         byte[] printed = run(dataDirectory, "--survey", "-f", repmgrConf.toString());
         return switch (JsonCodec.read(printed, Survey.class)) {
             case JsonCodec.Known<Survey>(Survey survey) -> survey;
             case JsonCodec.Unknown<Survey> _, JsonCodec.Malformed<Survey> _, JsonCodec.Misplaced<Survey> _ ->
                 throw new CommandFailed(
-                        ExitCode.INTERNAL, program + " answered no survey: is it of this version of pgbaton?");
+                        ExitCode.INTERNAL, program + " returned an unreadable report: check that it has the same version as this pgbaton");
         };
     }
 
-    /// Fails with the agent's own line when it would not start with this file.
+    /// Fails with the agent's error message if the agent would reject this file.
     void check(Path agentConf) {
         run("", "--check-config", "-f", agentConf.toString());
     }
@@ -69,14 +68,14 @@ final class AgentProgram {
             if (!process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
                 process.destroyForcibly();
                 throw new CommandFailed(
-                        ExitCode.CONNECTION, program + " has not answered within " + PATIENCE_SECONDS + " s");
+                        ExitCode.CONNECTION, program + " did not respond within " + PATIENCE_SECONDS + " s");
             }
             if (process.exitValue() != 0) {
                 throw failed(process.exitValue(), Files.readString(errors));
             }
             return Files.readAllBytes(output);
         } catch (IOException e) {
-            throw CommandFailed.badConfig(program + " cannot be run: " + e.getMessage());
+            throw CommandFailed.badConfig("cannot run " + program + ": " + e.getMessage());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new CommandFailed(ExitCode.INTERNAL, "interrupted");
@@ -90,7 +89,7 @@ final class AgentProgram {
         String line = errors.lines()
                 .filter(one -> !one.isBlank())
                 .reduce((_, last) -> last)
-                .orElse("pgbaton-agent ended with status " + status);
+                .orElse("pgbaton-agent exited with status " + status);
         String bare = line.startsWith("pgbaton-agent: ") ? line.substring("pgbaton-agent: ".length()) : line;
         return new CommandFailed(status == 6 ? ExitCode.CONNECTION : ExitCode.BAD_CONFIG, bare);
     }
@@ -113,7 +112,7 @@ final class AgentProgram {
                 Files.deleteIfExists(file);
             }
         } catch (IOException e) {
-            // a small file in the folder for such files
+            // A small leftover in the temporary directory is harmless.
         }
     }
 }

@@ -7,19 +7,20 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Set;
 
-/// How an adopted agent proves to others who it is.
+/// How an adopted agent authenticates itself.
 ///
-/// @param credentials the folder with its certificate and keys
-/// @param made by `--join`, so that `--undo` takes them away again
-/// @param insecure other hosts may reach it without them
-/// @param secret the cluster's, empty for none
+/// @param credentials the directory with its certificate and keys
+/// @param made whether `--join` created the credentials, in which case `--undo` removes them
+/// @param insecure whether other hosts may connect without certificates
+/// @param secret the cluster secret, or empty if there is none
 record AgentProof(Optional<Path> credentials, boolean made, boolean insecure, String secret) {
 
     static final String MADE = "  # made by --join, removed by --undo";
 
     private static final Set<String> YES = Set.of("yes", "true", "on", "1");
 
-    /// What there is already stays: in agent.conf, or in the folder where `pgbaton node enrol` and a hand put it.
+    /// Keeps existing credentials, whether agent.conf names them or they are in the default directory of `pgbaton
+    /// node enrol`.
     static AgentProof of(ConfLines conf, boolean joins, boolean insecure, String secret) {
         Optional<Path> named = conf.get("credentials").map(Path::of);
         Path folder = named.orElseGet(() -> EnrolledNode.folderBeside(conf.file()));
@@ -31,7 +32,7 @@ record AgentProof(Optional<Path> credentials, boolean made, boolean insecure, St
                 secret);
     }
 
-    /// The folder that adopt made, as its agent.conf says.
+    /// Returns the credentials directory if agent.conf marks it as created by `adopt`.
     static Optional<Path> madeIn(ConfLines conf) {
         return conf.lines().stream().anyMatch(line -> line.startsWith("credentials=") && line.endsWith(MADE))
                 ? conf.get("credentials").map(Path::of)

@@ -11,16 +11,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// The lines of a configuration file, as far as adopt has to know them itself. The agent reads it in full.
+/// The lines of a configuration file, parsed only as far as `adopt` needs. The agent does the full validation.
 record ConfLines(Path file, List<String> lines) {
 
     static ConfLines read(Path file) {
         try {
-            // names and comments may be in any encoding; what is read here is ASCII
+            // Names and comments may use any encoding. The settings read here are ASCII.
             return new ConfLines(file, Files.readAllLines(file, StandardCharsets.ISO_8859_1));
         } catch (IOException e) {
             String why = Files.exists(file) ? "cannot be read" : "does not exist";
-            throw CommandFailed.badConfig("configuration file " + file + " " + why + ": give another with -f");
+            throw CommandFailed.badConfig("configuration file " + file + " " + why + ": specify another with -f");
         }
     }
 

@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// Registers the primary and waits for the other nodes of repmgr to be members: from here on the cluster is pgbaton's.
+/// Completes a migration: registers the primary and waits until the other repmgr nodes have joined the cluster.
 final class Finishing {
 
     private static final Duration USUAL = Duration.ofSeconds(60);
@@ -40,7 +40,7 @@ final class Finishing {
         ClusterId cluster = adopted.cluster(session);
         Survey survey = adopted.survey();
         refuseUnfit(survey);
-        Survey.Registered primary = survey.primary().orElseThrow(() -> unfit("repmgr has no primary that runs as one"));
+        Survey.Registered primary = survey.primary().orElseThrow(() -> unfit("repmgr has no running primary"));
         FailoverClient failover = session.failover();
         register(cluster, primary, failover);
         if (options.isDryRun()) {
@@ -49,8 +49,8 @@ final class Finishing {
         }
         String missing = awaitMembers(cluster, survey, failover);
         if (!missing.isEmpty()) {
-            throw unfit(primary.name() + " is primary of " + cluster + ", and not yet members are " + missing
-                    + ": start their agents, they join by themselves");
+            throw unfit(primary.name() + " is primary of " + cluster + ", but these nodes have not joined yet: " + missing
+                    + ". Start their agents; they join automatically");
         }
         List<NodeId> members =
                 active(survey).stream().map(Survey.Registered::id).toList();
@@ -58,7 +58,7 @@ final class Finishing {
         return ExitCode.SUCCESS;
     }
 
-    /// The cluster is pgbaton's; after a dry run nobody is a member by it.
+    /// The result for `--json`. `members` is empty after a dry run.
     record Finished(ClusterId cluster, NodeId primary, List<NodeId> members, boolean dryRun) {}
 
     private void conclude(Finished finished) {
@@ -67,7 +67,7 @@ final class Finishing {
         } else if (!finished.dryRun()) {
             SurveyText text = new SurveyText(session);
             text.line(
-                    finished.cluster() + " is pgbaton's: " + finished.members().size() + " members");
+                    finished.cluster() + " is managed by pgbaton: " + finished.members().size() + " members");
             text.steps(NextSteps.afterFinishing(finished.cluster().toString()));
         }
     }
@@ -78,7 +78,7 @@ final class Finishing {
                         + (node.found() == null ? "" : node.found().repmgrd()))
                 .collect(Collectors.joining("; "));
         if (!daemons.isEmpty()) {
-            throw unfit("there must be one who fails over, and repmgrd is not stopped on " + daemons);
+            throw unfit("only one failover manager may run: stop repmgrd on " + daemons);
         }
         List<Finding> faults = survey.mustBeMended();
         if (!faults.isEmpty()) {
@@ -94,8 +94,8 @@ final class Finishing {
             return;
         }
         if (inOffice.isPresent()) {
-            throw unfit("pgbaton has node " + inOffice.get() + " as primary of " + cluster + ", and repmgr node "
-                    + primary.id() + ": is " + cluster + " another cluster's name?");
+            throw unfit("pgbaton has node " + inOffice.get() + " as primary of " + cluster + ", but repmgr has node "
+                    + primary.id() + ": check whether " + cluster + " is the name of another cluster");
         }
         OperatorRequest request = new OperatorRequest(
                 "registration of node " + primary.id() + " as primary of " + cluster,
@@ -132,7 +132,7 @@ final class Finishing {
             Thread.sleep(STEP);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new CommandFailed(ExitCode.INTERNAL, "interrupted; the registration goes on");
+            throw new CommandFailed(ExitCode.INTERNAL, "interrupted; the registration continues in the background");
         }
     }
 

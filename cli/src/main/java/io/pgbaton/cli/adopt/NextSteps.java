@@ -7,39 +7,39 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/// What a person does next, in order, from where a node stands.
+/// The remaining migration steps for the operator, in order.
 final class NextSteps {
 
     private NextSteps() {}
 
-    /// After agent.conf is there.
+    /// Returns the steps that follow writing agent.conf.
     static List<String> afterWriting(Survey survey, AgentConfText conf) {
         AgentConfText.Place place = conf.place();
         AgentProof proof = place.proof();
         List<String> steps = new ArrayList<>();
         if (proof.credentials().isEmpty() && proof.secret().isEmpty() && !place.isLoopback()) {
             steps.add(
-                    "give the node the cluster's secret, the same everywhere (--secret-file FILE --force): without one,"
-                            + " an outage of Kafka stops the primary");
+                    "Set the same cluster secret on every node (--secret-file FILE --force). Without one,"
+                            + " a Kafka outage stops the primary");
         }
         String others = survey.nodes().stream()
                 .filter(node -> node.active() && !node.id().equals(survey.node()))
                 .map(Survey.Registered::name)
                 .collect(Collectors.joining(", "));
         if (!others.isEmpty()) {
-            steps.add("do the same on " + others + ", when that is not done");
+            steps.add("Run pgbaton adopt on " + others + ", if you have not done so");
         }
         if (conf.wantsServersCertificates()) {
-            steps.add("have every server show the certificate of its node, or no standby will follow another primary:"
-                    + " in postgresql.conf, and then SELECT pg_reload_conf()" + settings(proof));
+            steps.add("Configure every PostgreSQL server with its node's certificate, or standbys cannot follow a new primary."
+                    + " Add these lines to postgresql.conf, then run SELECT pg_reload_conf()" + settings(proof));
         }
-        steps.add("on every node, keep PostgreSQL's own service from starting the server, without stopping it now:"
+        steps.add("On every node, disable PostgreSQL's own service without stopping it:"
                 + " systemctl disable postgresql");
-        steps.add("stop repmgrd on every node" + running(survey) + "; from here nobody fails over");
-        steps.add("start the agents, that of "
+        steps.add("Stop repmgrd on every node" + running(survey) + "; there is no automatic failover until the last step");
+        steps.add("Start the agents, the one on "
                 + survey.primary().map(Survey.Registered::name).orElse("the primary")
                 + " first: systemctl enable --now pgbaton-agent");
-        steps.add("once, on any node: pgbaton adopt --finish -f " + place.repmgrConf() + " --cluster " + place.cluster()
+        steps.add("Run once, on any node: pgbaton adopt --finish -f " + place.repmgrConf() + " --cluster " + place.cluster()
                 + " --failover-url URL");
         return steps;
     }
@@ -56,14 +56,14 @@ final class NextSteps {
                 .map(node -> node.name() + " (pid "
                         + (node.found() == null ? "?" : node.found().repmgrd().pid()) + ")")
                 .collect(Collectors.joining(", "));
-        return names.isEmpty() ? " (none runs)" : ": " + names;
+        return names.isEmpty() ? " (none is running)" : ": " + names;
     }
 
     static List<String> afterFinishing(String cluster) {
         return List.of(
-                "pgbaton cluster show " + cluster + ", and pgbaton cluster what-if " + cluster,
-                "keep repmgrd from being started again: systemctl disable repmgrd, or remove the package",
-                "with the next restart that is due anyway, take repmgr out of shared_preload_libraries; then DROP"
+                "Check the result with pgbaton cluster show " + cluster + " and pgbaton cluster what-if " + cluster,
+                "Prevent repmgrd from starting again: run systemctl disable repmgrd, or remove the package",
+                "At the next planned restart, remove repmgr from shared_preload_libraries, then run DROP"
                         + " EXTENSION repmgr in its database");
     }
 }

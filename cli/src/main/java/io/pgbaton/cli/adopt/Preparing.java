@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Looks at the node, and writes its agent.conf when nothing is in the way. Nothing that runs is touched.
+/// Checks the node and, if nothing blocks the migration, writes its agent.conf. Running processes are not affected.
 final class Preparing {
 
     private static final String PORT = ":8008";
@@ -29,7 +29,7 @@ final class Preparing {
     private final Wishes wishes;
     private final SurveyText text;
 
-    /// What the command says of agent.conf.
+    /// The command-line options that affect agent.conf.
     record Wishes(
             @Nullable String bus,
             @Nullable Path busConf,
@@ -39,7 +39,7 @@ final class Preparing {
             boolean insecure,
             boolean force) {}
 
-    /// For `--json`: `written` says whether `file` holds what this run made of it.
+    /// The result for `--json`. `written` is true if `file` contains the configuration that this run generated.
     record Prepared(Survey survey, String file, boolean written, List<String> next) {}
 
     Preparing(Session session, AdoptedNode adopted, RequestOptions options, Wishes wishes) {
@@ -61,7 +61,7 @@ final class Preparing {
             return afterLooking(survey);
         }
         if (faults > 0) {
-            conclude(survey, false, List.of("mend the " + faults + " that must be mended, and run this again"));
+            conclude(survey, false, List.of("Fix the problems marked \"must\" (" + faults + "), then run this command again"));
             return ExitCode.ISSUES_FOUND;
         }
         AgentConfText conf =
@@ -69,7 +69,7 @@ final class Preparing {
         requireProof(conf.place(), survey);
         boolean isNew = write(conf.text(), join);
         if (!options.isJson()) {
-            text.line(adopted.agent().file() + (isNew ? " is written:" : " is as it has to be:"));
+            text.line(adopted.agent().file() + (isNew ? " was written:" : " is up to date:"));
             text.conf(conf);
             text.dropped(survey);
         }
@@ -82,7 +82,7 @@ final class Preparing {
         if (options.isJson()) {
             conclude(survey, false, List.of());
         } else {
-            text.line(adopted.agent().file() + " would get:");
+            text.line(adopted.agent().file() + " would contain:");
             String cluster = session.namedCluster().map(Object::toString).orElse(known("cluster", "NAME"));
             text.conf(new AgentConfText(place(survey, cluster), survey));
             text.dropped(survey);
@@ -103,7 +103,7 @@ final class Preparing {
     private AgentConfText.Place place(Survey survey, String cluster) {
         String bus = wishes.bus() == null ? known("bus", options.isDryRun() ? "HOST:PORT" : "") : wishes.bus();
         if (bus.isEmpty()) {
-            throw CommandFailed.badConfig("where is Kafka? give --bus HOST:PORT[,HOST:PORT], its bootstrap servers");
+            throw CommandFailed.badConfig("the Kafka bootstrap servers are required: specify --bus HOST:PORT[,HOST:PORT]");
         }
         String listen = Optional.ofNullable(wishes.httpListen())
                 .or(() -> adopted.agent().get("http_listen"))
@@ -116,14 +116,14 @@ final class Preparing {
         return new AgentConfText.Place(adopted.repmgr().file(), cluster, kafka, listen, proof);
     }
 
-    /// An agent that others reach does not start without.
+    /// An agent that other hosts can reach refuses to start without credentials.
     private static void requireProof(AgentConfText.Place place, Survey survey) {
         AgentProof proof = place.proof();
         if (proof.credentials().isEmpty() && !proof.insecure() && !place.isLoopback()) {
-            throw CommandFailed.badConfig("other hosts reach this agent at " + place.httpListen()
-                    + ", and it has no credentials: give --join TOKEN, which `pgbaton security join " + place.cluster()
-                    + " " + survey.node() + "` prints on the authority's host. Or --insecure, and whoever is on that"
-                    + " network can stop, move and read this server");
+            throw CommandFailed.badConfig("other hosts can reach this agent at " + place.httpListen()
+                    + ", but it has no credentials: run `pgbaton security join " + place.cluster()
+                    + " " + survey.node() + "` on the CA host and pass the token with --join TOKEN. With --insecure instead, anyone on the"
+                    + " network can stop, reconfigure and read this server");
         }
     }
 
@@ -139,17 +139,17 @@ final class Preparing {
         try {
             return Files.readString(file).strip();
         } catch (IOException e) {
-            throw CommandFailed.badConfig("--secret-file " + file + " cannot be read");
+            throw CommandFailed.badConfig("cannot read --secret-file " + file);
         }
     }
 
-    /// False when the file is there already, and the same.
+    /// Returns false if the file already has this content.
     private boolean write(String wanted, Optional<JoinToken> join) {
         ConfLines there = adopted.agent();
         boolean isNew = !wanted.lines().toList().equals(there.lines());
         if (isNew && Files.exists(there.file()) && !wishes.force()) {
-            throw CommandFailed.badConfig(there.file() + " is there and says something else: --force overwrites it,"
-                    + " --output FILE writes another");
+            throw CommandFailed.badConfig(there.file() + " already exists with different content: use --force to overwrite it,"
+                    + " or --output FILE to write another file");
         }
         join.ifPresent(token -> enrol(
                 token,
@@ -160,7 +160,7 @@ final class Preparing {
         return isNew;
     }
 
-    /// Before agent.conf is written, which is looked at with them.
+    /// Runs before agent.conf is written, because validating that file requires the credentials.
     private static void enrol(JoinToken token, EnrolledNode node) {
         new HostEnrolment(token, Optional.of(node), new CredentialsFolder(node.credentials())).run(node.hosts());
     }

@@ -12,7 +12,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/// A survey for a person.
+/// Prints the migration check results in human-readable form.
 final class SurveyText {
 
     private final PrintWriter out;
@@ -28,8 +28,8 @@ final class SurveyText {
     void findings(Survey survey) {
         survey.self()
                 .ifPresent(self -> out.println("node " + self.id() + " (" + self.name() + "), a "
-                        + self.type().name().toLowerCase(Locale.ROOT) + " of a repmgr cluster of "
-                        + survey.nodes().size()));
+                        + self.type().name().toLowerCase(Locale.ROOT) + " in a repmgr cluster of "
+                        + survey.nodes().size() + " nodes"));
         survey.findings().stream()
                 .filter(finding -> !terse || finding.level() != Finding.Level.FINE)
                 .forEach(this::finding);
@@ -40,7 +40,7 @@ final class SurveyText {
         String line = "  %-6s  %s: %s (%s)".formatted(level, finding.what(), finding.value(), finding.why());
         out.println(terminal.line(colour(finding.level()), line));
         if (finding.change() != null) {
-            out.println("          " + finding.change() + (finding.restart() ? "  -- needs a restart" : ""));
+            out.println("          " + finding.change() + (finding.restart() ? "  -- requires a restart" : ""));
         }
     }
 
@@ -56,7 +56,7 @@ final class SurveyText {
         if (terse || survey.settings().dropped().isEmpty()) {
             return;
         }
-        out.println("settings that end here:");
+        out.println("Settings that are not migrated:");
         Map<String, List<String>> byReason = survey.settings().dropped().stream()
                 .collect(Collectors.groupingBy(
                         Survey.Setting::note,
@@ -73,7 +73,7 @@ final class SurveyText {
         if (terse) {
             return;
         }
-        out.println("next:");
+        out.println("Next steps:");
         for (int i = 0; i < steps.size(); i++) {
             out.println("  " + (i + 1) + ". " + steps.get(i));
         }

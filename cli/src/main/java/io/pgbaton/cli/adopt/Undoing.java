@@ -14,7 +14,8 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Takes agent.conf away again, and what a guard has left. Once the cluster is registered it is too late.
+/// Removes agent.conf and any file that the agent's guard left behind. Not possible after the cluster is
+/// registered.
 final class Undoing {
 
     private final Session session;
@@ -32,11 +33,11 @@ final class Undoing {
     ExitCode call() {
         ConfLines agent = adopted.agent();
         if (!Files.exists(agent.file())) {
-            say("there is no " + agent.file() + ": nothing to undo, repmgr is as it was", false);
+            say(agent.file() + " does not exist: nothing to undo", false);
             return ExitCode.SUCCESS;
         }
         if (!agent.isAdopted() && !force) {
-            throw CommandFailed.badConfig(agent.file() + " was not made by adopt: remove it yourself, or give --force");
+            throw CommandFailed.badConfig(agent.file() + " was not created by adopt: remove it manually, or use --force");
         }
         refuseAfterStart(agent);
         Optional<Path> credentials = AgentProof.madeIn(agent);
@@ -49,13 +50,13 @@ final class Undoing {
         new AgentConfFile(agent.file()).remove();
         credentials.ifPresent(Undoing::remove);
         say(
-                both + (credentials.isPresent() ? " are" : " is")
-                        + " removed. repmgr manages this node: start repmgrd again where it was stopped",
+                both + (credentials.isPresent() ? " were" : " was")
+                        + " removed. repmgr manages this node: restart repmgrd wherever you stopped it",
                 true);
         return ExitCode.SUCCESS;
     }
 
-    /// Keys that nobody uses are a risk and nothing else.
+    /// Deletes the credentials, because unused keys are only a risk.
     private static void remove(Path credentials) {
         try (Stream<Path> files = Files.exists(credentials) ? Files.list(credentials) : Stream.empty()) {
             for (Path file : files.toList()) {
@@ -63,13 +64,13 @@ final class Undoing {
             }
             Files.deleteIfExists(credentials);
         } catch (IOException e) {
-            throw CommandFailed.badConfig("agent.conf is removed, and " + credentials + " cannot be (" + e
-                    + "): remove it yourself, it holds keys");
+            throw CommandFailed.badConfig("agent.conf was removed, but removing " + credentials + " failed (" + e
+                    + "): remove it manually, because it contains private keys");
         }
     }
 
-    /// A guard that has run puts standby.signal where every server gets it. The primary of repmgr must not have it: it
-    /// would start as a standby one day.
+    /// Removes `standby.signal` from the repmgr primary. The guard creates that file on every server, and it would
+    /// make the primary start as a standby at its next restart.
     private void keepWritable() {
         Path signal = Path.of(adopted.dataDirectory()).resolve("standby.signal");
         if (!Files.exists(signal)) {
@@ -85,29 +86,27 @@ final class Undoing {
                 Files.delete(signal);
             }
         } catch (IOException e) {
-            throw CommandFailed.badConfig(signal + " cannot be removed (" + e
-                    + "): without that the primary starts as a standby when it is restarted");
+            throw CommandFailed.badConfig("cannot remove " + signal + " (" + e + "): remove it manually, or the primary will start as a standby at its next restart");
         }
     }
 
     private void refuseAfterStart(ConfLines agent) {
         AgentHealthProbe pages = AgentHealthProbe.of(AgentConf.read(agent.file()));
         if (pages.isThere()) {
-            throw CommandFailed.badConfig("the agent of this node runs and answers at " + pages.address()
-                    + ": stop it first, systemctl disable --now"
-                    + " pgbaton-agent; before --finish the server runs on");
+            throw CommandFailed.badConfig("the agent of this node is running at " + pages.address()
+                    + ": stop it first with systemctl disable --now"
+                    + " pgbaton-agent. Before --finish, this does not stop PostgreSQL");
         }
         Path state = Path.of(agent.get("state_directory")
                 .orElse("/var/lib/pgbaton/" + agent.get("cluster").orElse("") + "-"
                         + agent.get("node_id").orElse("")));
         if (Files.exists(state.resolve("standing"))) {
-            throw CommandFailed.badConfig("this node has been taken over: " + state
-                    + " holds what it has promised. How a server is taken back: docs/installing.md, \"Upgrading,"
-                    + " removing\"");
+            throw CommandFailed.badConfig("this node is already managed by pgbaton: " + state
+                    + " contains its protocol state. To remove pgbaton from a node, see docs/installation/agents.md");
         }
     }
 
-    /// `file` is the agent.conf that `adopt` had written.
+    /// The result for `--json`. `file` is the agent.conf that `adopt` wrote.
     record Undone(String file, boolean removed) {}
 
     private void say(String line, boolean removed) {

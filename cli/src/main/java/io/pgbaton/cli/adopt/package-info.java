@@ -1,5 +1,4 @@
-/// Taking a node over from repmgr: looks at it with the agent program, writes its agent.conf, and registers the cluster
-/// when repmgrd is gone.
+/// Migration from repmgr: checks a node, writes its agent.conf, and registers the cluster after repmgrd is stopped.
 @NullMarked
 package io.pgbaton.cli.adopt;
 

@@ -18,11 +18,11 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/// `pgbaton audit show`: who asked for what, newest first.
+/// `pgbaton audit show`: lists audit log entries, newest first.
 @Command(
         name = "show",
         description =
-                "Shows who asked for what, and whether he was allowed to, newest first. For admins of all clusters.",
+                "Shows audit log entries, newest first: who requested what, and whether it was allowed. Requires the admin role on all clusters.",
         footer = {"", "Examples:", "  pgbaton audit show --limit 100", "  pgbaton audit show --json"})
 public final class AuditShowCommand implements Verb {
 
@@ -30,17 +30,17 @@ public final class AuditShowCommand implements Verb {
 
     private final Session session;
 
-    @Option(names = "--limit", paramLabel = "N", description = "how many at most (20)")
+    @Option(names = "--limit", paramLabel = "N", description = "Maximum number of entries (default: 20)")
     private int limit = 20;
 
-    @Option(names = "--json", description = "with all facts, times in UTC")
+    @Option(names = "--json", description = "Print all fields as JSON, with times in UTC")
     private boolean json;
 
     public AuditShowCommand(Session session) {
         this.session = session;
     }
 
-    /// An entry that can be read.
+    /// An entry whose event could be parsed.
     record Shown(long position, ClusterEvent event, String hash) {
 
         static Optional<Shown> of(AuditEntry entry) {
@@ -68,13 +68,13 @@ public final class AuditShowCommand implements Verb {
             table(shown).print(session.screen().out(), session.screen().terminal());
         }
         if (shown.size() < entries.size()) {
-            session.progress((entries.size() - shown.size()) + " entries cannot be read: pgbaton audit verify");
+            session.progress((entries.size() - shown.size()) + " entries are unreadable: run pgbaton audit verify");
             return ExitCode.ISSUES_FOUND;
         }
         return ExitCode.SUCCESS;
     }
 
-    /// A monitor asks for others, and says for whom; so could anybody.
+    /// Shows both addresses of a proxied request, because any caller can claim to act for a client.
     private static String from(Map<String, String> facts) {
         String address = facts.getOrDefault("address", "");
         return facts.containsKey("client") ? address + " for " + facts.get("client") : address;

@@ -12,20 +12,20 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/// `pgbaton audit verify`: reads the whole audit and works its chain out anew. It takes nobody's word for it.
+/// `pgbaton audit verify`: downloads the whole audit log and recomputes its hash chain locally.
 @Command(
         name = "verify",
         description = {
-            "Checks that no entry of the audit was changed or taken out: each carries a hash of itself and of the one"
-                    + " before it.",
-            "Whoever rules the database could still write all of it anew, or cut off its end. So it prints where the"
-                    + " audit ends: keep that somewhere else, and give it with --known next time."
+            "Checks that no audit log entry was modified or deleted. Each entry carries a hash of its content and of"
+                    + " the previous entry.",
+            "A database administrator could still rewrite or truncate the whole log. To detect that, store the last"
+                    + " entry that this command prints somewhere else, and pass it with --known next time."
         },
         footer = {
             "",
             "Examples:",
             "  pgbaton audit verify",
-            "  pgbaton audit verify --known 4711:5f0c…      and it still has what it had then"
+            "  pgbaton audit verify --known 4711:5f0c…      Also check that this entry still exists"
         })
 public final class AuditVerifyCommand implements Verb {
 
@@ -34,17 +34,17 @@ public final class AuditVerifyCommand implements Verb {
     @Option(
             names = "--known",
             paramLabel = "NO:HASH",
-            description = "an entry that must be there, as an earlier run printed it")
+            description = "An entry that must exist, as printed by an earlier run")
     private @Nullable String known;
 
-    @Option(names = "--json", description = "for programs")
+    @Option(names = "--json", description = "Print the result as JSON")
     private boolean json;
 
     public AuditVerifyCommand(Session session) {
         this.session = session;
     }
 
-    /// `problem` is null when it is whole; `end` is its last good entry, for `--known`.
+    /// `problem` is null if the chain is intact. `end` is the last valid entry, for use with `--known`.
     record Verified(long entries, String end, @Nullable String problem) {}
 
     @Override
@@ -56,13 +56,13 @@ public final class AuditVerifyCommand implements Verb {
     public ExitCode call() {
         if (known != null && !known.matches("\\d{1,18}:[0-9a-f]{64}")) {
             throw CommandFailed.badConfig("--known \"" + known
-                    + "\" is no entry: give what an earlier run printed, such as" + " 4711:5f0c… with all 64 digits");
+                    + "\" is invalid: use the value from an earlier run, such as 4711:5f0c… with all 64 digits");
         }
         Verified verified = verify(session.monitor());
         if (json) {
             session.screen().out().println(JsonText.of(verified));
         } else if (verified.problem() == null) {
-            session.screen().out().println("whole: " + verified.entries() + " entries\nits end: " + verified.end());
+            session.screen().out().println("Audit log is intact: " + verified.entries() + " entries\nLast entry: " + verified.end());
         } else {
             session.screen().err().println("pgbaton: " + verified.problem());
         }
@@ -79,8 +79,8 @@ public final class AuditVerifyCommand implements Verb {
                 if (!entry.follows(last)) {
                     return broken(
                             last,
-                            "entry " + entry.position() + " of the audit is not what was written after entry "
-                                    + last.position() + ": what follows proves nothing");
+                            "audit log entry " + entry.position() + " does not match the hash chain after entry "
+                                    + last.position() + ": later entries cannot be trusted");
                 }
                 met |= nameOf(entry).equals(known);
                 last = entry;
@@ -88,7 +88,7 @@ public final class AuditVerifyCommand implements Verb {
         }
         return met
                 ? new Verified(last.position(), nameOf(last), null)
-                : broken(last, "the audit has no entry " + known + ": it was written anew, or its end was cut off");
+                : broken(last, "the audit log has no entry " + known + ": it was rewritten or truncated");
     }
 
     private static Verified broken(AuditEntry last, String problem) {

@@ -1,4 +1,4 @@
-/// Who was allowed or refused what, and whether that record is whole.
+/// Commands that show and verify the audit log.
 @NullMarked
 package io.pgbaton.cli.audit;
 

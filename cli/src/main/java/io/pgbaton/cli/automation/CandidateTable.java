@@ -5,13 +5,13 @@ import io.pgbaton.cli.output.Table;
 import io.pgbaton.contracts.decision.Explanation;
 import java.util.List;
 
-/// The nodes an election looked at, best first.
+/// Formats the candidates of an election, best first.
 final class CandidateTable {
 
     private CandidateTable() {}
 
     static Table table(List<Explanation.Weighed> candidates) {
-        Table table = new Table("Candidate", "End of its log", "Chosen", "Why");
+        Table table = new Table("Candidate", "End of WAL", "Chosen", "Why");
         for (Explanation.Weighed one : candidates) {
             table.row(
                     one.chosen() ? Colour.GOOD : Colour.NONE,

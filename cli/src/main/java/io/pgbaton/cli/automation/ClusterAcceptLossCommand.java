@@ -16,12 +16,12 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/// `pgbaton cluster accept-loss`: goes on out of a halt with what there is.
+/// `pgbaton cluster accept-loss`: resumes a halted election with the reachable nodes.
 @Command(
         name = "accept-loss",
         description = {
-            "Goes on out of a halt, or out of an election that waits, with the nodes that answer: acknowledged commits may be "
-                    + "lost. pgbaton cluster explain says how many bytes are missing, and who may still have them."
+            "Resumes a halted or blocked election with the nodes that are reachable. Acknowledged commits may be "
+                    + "lost. Run pgbaton cluster explain first to see how much WAL is missing and which nodes may have it."
         },
         footer = {
             "",
@@ -39,12 +39,12 @@ public final class ClusterAcceptLossCommand implements Verb {
     @Option(
             names = "--to-node-id",
             paramLabel = "N",
-            description = "the node to promote; without it the best that answers")
+            description = "Node to promote (default: the best reachable candidate)")
     private @Nullable Integer to;
 
     @Option(
             names = "--unreachable-stopped",
-            description = "confirm that PostgreSQL and the agent are stopped on every unreachable node; "
+            description = "Confirm that PostgreSQL and the agent are stopped on every unreachable node; "
                     + "a false confirmation can cause split-brain")
     private boolean unreachableStopped;
 
@@ -59,13 +59,13 @@ public final class ClusterAcceptLossCommand implements Verb {
     public ExitCode call() {
         ClusterId meant = cluster.in(session);
         OperatorRequest request = new OperatorRequest(
-                "accepted loss of " + meant,
+                "acceptance of data loss in " + meant,
                 meant,
                 new Request.AcceptLoss(
                         to == null ? null : Session.parseNode("--to-node-id", to),
                         unreachableStopped ? Boolean.TRUE : null),
                 Duration.ofSeconds(15));
-        return new NodeRequest(request, ExitCode.BAD_CONFIG, "the election of " + meant + " goes on with what there is")
+        return new NodeRequest(request, ExitCode.BAD_CONFIG, "the election in " + meant + " continues with the reachable nodes")
                 .run(new RequestRunner(session, session.failover(), options));
     }
 }

@@ -14,12 +14,12 @@ import java.time.Duration;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/// `pgbaton cluster acknowledge`: the next automatic failover need not wait.
+/// `pgbaton cluster acknowledge`: allows the next automatic failover without waiting for the minimum interval.
 @Command(
         name = "acknowledge",
         description = {
-            "Takes note of the last failover. A second automatic failover soon after the first (minimum-failover-interval, "
-                    + "10 minutes) waits for this: a cluster that fails over again and again needs a person."
+            "Acknowledges the last failover. To prevent flapping, another automatic failover is blocked until you "
+                    + "acknowledge the last one or minimum-failover-interval (default: 10 minutes) has passed."
         },
         footer = {"", "Examples:", "  pgbaton cluster acknowledge orders"})
 public final class ClusterAcknowledgeCommand implements Verb {
@@ -44,7 +44,7 @@ public final class ClusterAcknowledgeCommand implements Verb {
                 meant,
                 new Request.Acknowledge(),
                 Duration.ofSeconds(15));
-        return new NodeRequest(request, ExitCode.BAD_CONFIG, "the next failover of " + meant + " need not wait")
+        return new NodeRequest(request, ExitCode.BAD_CONFIG, "the next failover of " + meant + " will not be delayed")
                 .run(new RequestRunner(session, session.failover(), options));
     }
 }

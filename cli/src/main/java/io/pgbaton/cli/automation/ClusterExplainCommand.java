@@ -21,12 +21,12 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/// `pgbaton cluster explain`: why the last decision about a cluster fell as it did.
+/// `pgbaton cluster explain`: shows the reasons for the latest decisions about a cluster.
 @Command(
         name = "explain",
         description = {
-            "Explains the last failover, switchover, refusal or halt of a cluster: who said what and how old it was, "
-                    + "who could have been chosen and why not, what was missing, how long each phase took."
+            "Explains the last failover, switchover, refusal or halt of a cluster: the evidence and its age, "
+                    + "the candidates and why they were rejected, any missing WAL, and the duration of each phase."
         },
         footer = {
             "",
@@ -43,10 +43,10 @@ public final class ClusterExplainCommand implements Verb {
     @Mixin
     private ClusterChoice cluster = new ClusterChoice();
 
-    @Option(names = "--limit", paramLabel = "N", description = "how many, newest first (${DEFAULT-VALUE})")
+    @Option(names = "--limit", paramLabel = "N", description = "Number of decisions to show, newest first (default: ${DEFAULT-VALUE})")
     private int limit = 1;
 
-    @Option(names = "--json", description = "the service's records")
+    @Option(names = "--json", description = "Print the explanations as JSON")
     private boolean json;
 
     public ClusterExplainCommand(Session session) {
@@ -65,7 +65,7 @@ public final class ClusterExplainCommand implements Verb {
         if (json) {
             out.println(JsonText.of(found));
         } else if (found.isEmpty()) {
-            out.println("nothing to explain: " + meant + " has had no failover, switchover, refusal or halt lately");
+            out.println("Nothing to explain: " + meant + " has had no recent failover, switchover, refusal or halt");
         } else {
             found.forEach(one -> print(one, out));
         }
@@ -76,13 +76,13 @@ public final class ClusterExplainCommand implements Verb {
         Explanation.Decided decided = explained.decided();
         out.println(session.screen().times().second(explained.at()) + "  "
                 + decided.kind().name().toLowerCase(Locale.ROOT) + ": " + decided.summary());
-        out.println("  due because  " + decided.cause() + ": " + decided.cause().meaning());
+        out.println("  cause        " + decided.cause() + ": " + decided.cause().meaning());
         out.println(
-                "  decided by   " + decided.reason() + ": " + decided.reason().meaning());
+                "  reason       " + decided.reason() + ": " + decided.reason().meaning());
         out.println("  term         " + decided.change().term());
         Long gap = decided.change().gapBytes();
         out.println("  missing      "
-                + (gap == null ? "unknown" : Amounts.bytes(gap) + " of what the old primary is known to have written"));
+                + (gap == null ? "unknown" : Amounts.bytes(gap) + " of the WAL that the old primary is known to have written"));
         if (!explained.phases().isEmpty()) {
             out.println("  took         " + phases(explained.phases()));
         } else if (decided.change().chosen() != null) {
@@ -107,7 +107,7 @@ public final class ClusterExplainCommand implements Verb {
         out.println();
     }
 
-    /// In the order they happened.
+    /// Formats the phases in chronological order.
     private static String phases(Map<String, Long> phases) {
         return phases.entrySet().stream()
                 .sorted(Map.Entry.comparingByValue())
@@ -116,7 +116,7 @@ public final class ClusterExplainCommand implements Verb {
     }
 
     private static Table answers(List<Explanation.Answer> answers) {
-        Table table = new Table("Promised", "After", "Milliseconds of its steps");
+        Table table = new Table("Promised", "After", "Step durations (ms)");
         for (Explanation.Answer one : answers) {
             String steps = one.steps().entrySet().stream()
                     .sorted(Map.Entry.<String, Long>comparingByValue()
@@ -131,14 +131,14 @@ public final class ClusterExplainCommand implements Verb {
     }
 
     private static Table evidence(List<Explanation.Observation> evidence) {
-        Table table = new Table("Observer", "Says", "Age");
+        Table table = new Table("Observer", "Report", "Age");
         for (Explanation.Observation one : evidence) {
             table.row(
                     Colour.NONE,
                     List.of(
                             one.name(),
                             one.says(),
-                            one.ageMillis() == null ? "never heard" : Amounts.millis(one.ageMillis())));
+                            one.ageMillis() == null ? "no report" : Amounts.millis(one.ageMillis())));
         }
         return table;
     }

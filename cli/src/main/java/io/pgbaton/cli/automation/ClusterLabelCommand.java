@@ -19,21 +19,21 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/// `pgbaton cluster label`: what people sort clusters by, set from here.
+/// `pgbaton cluster label`: sets or removes the labels of a cluster.
 @Command(
         name = "label",
         description = {
-            "Sets labels of a cluster, by which people sort the fleet: pages, lists, events, findings and metrics have "
-                    + "them, and subscriptions to notifications ask for them.",
-            "They outlive every restart, and count before `labels` in the agent.conf of the cluster's nodes. --remove "
-                    + "takes back one that was set here; what agent.conf says then counts again."
+            "Sets labels on a cluster. Labels appear in the web UI, lists, events, findings and metrics, and "
+                    + "notification subscriptions can filter on them.",
+            "These labels persist across restarts and override `labels` in the nodes' agent.conf. After --remove, "
+                    + "the value from agent.conf applies again."
         },
         footer = {
             "",
             "Examples:",
             "  pgbaton cluster label orders team=payments tier=1",
             "  pgbaton cluster label orders --remove tier",
-            "  pgbaton cluster label orders env=prod --dry-run    what the labels would be"
+            "  pgbaton cluster label orders env=prod --dry-run    Preview the resulting labels"
         })
 public final class ClusterLabelCommand implements Verb {
 
@@ -42,10 +42,10 @@ public final class ClusterLabelCommand implements Verb {
     @Parameters(
             arity = "0..*",
             paramLabel = "[CLUSTER] NAME=VALUE",
-            description = "the cluster (default: that of --cluster or -f), and the labels it gets")
+            description = "Cluster name (default: from --cluster or -f), followed by the labels to set")
     private List<String> words = List.of();
 
-    @Option(names = "--remove", paramLabel = "NAME", description = "a label that was set here; may be given again")
+    @Option(names = "--remove", paramLabel = "NAME", description = "Remove a label that was set with this command (repeatable)")
     private List<String> removed = List.of();
 
     @Mixin
@@ -61,11 +61,11 @@ public final class ClusterLabelCommand implements Verb {
         ClusterId cluster = named ? session.onlyCluster(words.getFirst()) : session.requiredCluster();
         Map<String, String> labels = labels(named ? words.subList(1, words.size()) : words);
         if (labels.isEmpty() && removed.isEmpty()) {
-            throw CommandFailed.badConfig("which label? give NAME=VALUE, such as team=payments, or --remove NAME");
+            throw CommandFailed.badConfig("no label specified: use NAME=VALUE, such as team=payments, or --remove NAME");
         }
         OperatorRequest request = new OperatorRequest(
-                "labelling of " + cluster, cluster, new Request.LabelCluster(labels, removed), Duration.ofSeconds(15));
-        return new NodeRequest(request, ExitCode.BAD_CONFIG, "the labels of " + cluster + " are changed")
+                "label change for " + cluster, cluster, new Request.LabelCluster(labels, removed), Duration.ofSeconds(15));
+        return new NodeRequest(request, ExitCode.BAD_CONFIG, "the labels of " + cluster + " were updated")
                 .run(new RequestRunner(session, session.failover(), options));
     }
 
@@ -73,7 +73,7 @@ public final class ClusterLabelCommand implements Verb {
         try {
             return Labels.parse(String.join(",", words));
         } catch (IllegalArgumentException e) {
-            throw CommandFailed.badConfig("labels are " + e.getMessage());
+            throw CommandFailed.badConfig("invalid labels: " + e.getMessage());
         }
     }
 }

@@ -18,19 +18,19 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/// `pgbaton cluster what-if`: what would happen if a node died now.
+/// `pgbaton cluster what-if`: predicts the outcome of a node failure.
 @Command(
         name = "what-if",
         description = {
-            "Says what would happen if a node died now: who would take over and why, who not and why not, what would "
-                    + "be lost, what stands in the way. The failover service's own rules answer, from what it knows at "
-                    + "this moment; nothing is changed."
+            "Predicts what would happen if a node failed now: which standby would be promoted and why, how much "
+                    + "data would be lost, and what would block the failover. The failover service evaluates its rules "
+                    + "against the current state. Nothing is changed."
         },
         footer = {
             "",
             "Examples:",
-            "  pgbaton cluster what-if orders             the primary dies",
-            "  pgbaton cluster what-if orders orders-2    a standby dies"
+            "  pgbaton cluster what-if orders             If the primary fails",
+            "  pgbaton cluster what-if orders orders-2    If a standby fails"
         })
 public final class ClusterWhatIfCommand implements Verb {
 
@@ -40,11 +40,11 @@ public final class ClusterWhatIfCommand implements Verb {
             arity = "0..2",
             paramLabel = "[CLUSTER] [NODE]",
             description =
-                    "the cluster (default: that of --cluster or -f), and number or name of the node (default: the "
+                    "Cluster name (default: from --cluster or -f), and node ID or name (default: the "
                             + "primary)")
     private List<String> words = List.of();
 
-    @Option(names = "--json", description = "the service's record")
+    @Option(names = "--json", description = "Print the result as JSON")
     private boolean json;
 
     public ClusterWhatIfCommand(Session session) {
@@ -73,7 +73,7 @@ public final class ClusterWhatIfCommand implements Verb {
         return answer.blockers().isEmpty() ? ExitCode.SUCCESS : ExitCode.ISSUES_FOUND;
     }
 
-    /// One word alone is a node of the cluster that is meant anyway, or else a cluster.
+    /// Whether a single argument names a node of the default cluster. Otherwise it is a cluster name.
     private boolean isNode(String word, FailoverClient failover) {
         return session.cluster()
                 .filter(meant -> !meant.name().equals(word))
@@ -85,10 +85,10 @@ public final class ClusterWhatIfCommand implements Verb {
     private void print(WhatIf answer, PrintWriter out) {
         WhatIf.Outcome outcome = answer.outcome();
         out.println(outcome.summary());
-        out.println("  because    " + outcome.reason() + ": " + outcome.reason().meaning());
+        out.println("  reason     " + outcome.reason() + ": " + outcome.reason().meaning());
         if (outcome.lossBytes() != null) {
             out.println(
-                    "  loss       " + Amounts.bytes(outcome.lossBytes()) + " of write-ahead log, as far as is known");
+                    "  loss       " + Amounts.bytes(outcome.lossBytes()) + " of WAL (estimated)");
         }
         if (!answer.candidates().isEmpty()) {
             out.println();
@@ -97,7 +97,7 @@ public final class ClusterWhatIfCommand implements Verb {
         }
         if (!answer.blockers().isEmpty()) {
             out.println();
-            out.println("WARNING: in the way");
+            out.println("WARNING: the following problems block recovery");
             answer.blockers().forEach(blocker -> out.println("  - " + blocker));
         }
     }
@@ -105,13 +105,13 @@ public final class ClusterWhatIfCommand implements Verb {
     private static NodeId primary(ClusterView view) {
         return view.primary()
                 .orElseThrow(
-                        () -> CommandFailed.badConfig("cluster " + view.cluster() + " has no primary: say which node"));
+                        () -> CommandFailed.badConfig("cluster " + view.cluster() + " has no primary: specify a node"));
     }
 
     private static NodeId node(ClusterView view, String name) {
         return find(view, name)
                 .orElseThrow(() -> CommandFailed.badConfig("cluster " + view.cluster() + " has no node \"" + name
-                        + "\": pgbaton cluster show " + view.cluster() + " lists them"));
+                        + "\": run pgbaton cluster show " + view.cluster() + " to list its nodes"));
     }
 
     private static Optional<NodeId> find(ClusterView view, String name) {

@@ -19,19 +19,19 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/// `pgbaton service pause`: nothing automatic happens to a cluster for a while.
+/// `pgbaton service pause`: suspends automatic failover for a cluster.
 @Command(
         name = "pause",
         description = {
-            "Nothing automatic happens to the cluster until the time is over or it is unpaused: no failover, no "
-                    + "re-election. What you ask for yourself, such as a switchover, is still done. It outlives every "
-                    + "restart of the services."
+            "Pauses automatic failover and re-election for a cluster until the pause expires or you unpause it. "
+                    + "Manual operations, such as a switchover, are still allowed. The pause persists across "
+                    + "service restarts."
         },
         footer = {
             "",
             "Examples:",
             "  pgbaton service pause orders --for 2h --reason \"new switch in rack 4\"",
-            "  pgbaton service pause orders                  until somebody says unpause"
+            "  pgbaton service pause orders                  Pause until explicitly unpaused"
         })
 public final class ServicePauseCommand implements Verb {
 
@@ -43,10 +43,10 @@ public final class ServicePauseCommand implements Verb {
     @Option(
             names = "--for",
             paramLabel = "LENGTH",
-            description = "how long: 90s, 30min, 2h, 1d; without it until unpaused")
+            description = "Duration, such as 90s, 30min, 2h or 1d (default: until unpaused)")
     private @Nullable String length;
 
-    @Option(names = "--reason", paramLabel = "TEXT", description = "why, for whoever wonders in the meantime")
+    @Option(names = "--reason", paramLabel = "TEXT", description = "Reason for the pause, shown to other operators")
     private String reason = "maintenance";
 
     @Mixin
@@ -63,7 +63,7 @@ public final class ServicePauseCommand implements Verb {
                 ? null
                 : Instant.now().truncatedTo(ChronoUnit.SECONDS).plus(TimeSpan.parse("--for", length));
         String end = until == null
-                ? "automatic failover of " + meant + " is paused until somebody says unpause"
+                ? "automatic failover of " + meant + " is paused until you run pgbaton service unpause"
                 : "automatic failover of " + meant + " is paused until "
                         + session.screen().times().second(until);
         OperatorRequest request = new OperatorRequest(

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// The cells of `service status`: our line for each cluster, and repmgr's for each node.
+/// Formats `service status`: one table row per cluster, or one repmgr-compatible CSV line per node.
 final class ServiceRows {
 
     static final List<String> NAMES = List.of(
@@ -26,10 +26,10 @@ final class ServiceRows {
             "Commits wait for",
             "Switchover");
 
-    /// Left out where a short table is wanted.
+    /// Columns that `--compact` omits.
     static final Set<String> LESSER = Set.of("Reason", "Last failover", "Commits wait for");
 
-    /// An agent that was not heard for so long counts as not running.
+    /// An agent with no heartbeat for this long is reported as not running.
     private static final long SILENT_MILLIS = 10_000;
 
     private ServiceRows() {}
@@ -45,7 +45,7 @@ final class ServiceRows {
                 "Reason", pause.map(ClusterPolicy.Pause::reason).orElse(""),
                 "Last failover", lastFailover(policy, times),
                 "Commits wait for",
-                        policy.commitsWaitFor().map(set -> waitedFor(set, view)).orElse("nobody"),
+                        policy.commitsWaitFor().map(set -> waitedFor(set, view)).orElse("no standby"),
                 "Switchover",
                         policy.standingOrders()
                                 .plannedSwitchover()
@@ -69,9 +69,9 @@ final class ServiceRows {
         return pause.until() == null ? by : by + " until " + times.second(pause.until());
     }
 
-    /// `id,name,type,pg_running,repmgrd_running,pid,paused,priority,last_seen_s,location`. Nobody here knows the
-    /// agent's pid: -1, as with repmgr. `last_seen_s` is how long ago the agent was heard; repmgr has that of the
-    /// upstream.
+    /// Returns `id,name,type,pg_running,repmgrd_running,pid,paused,priority,last_seen_s,location`. The agent's pid
+    /// is unknown, so it is -1, as in repmgr. `last_seen_s` is the age of the agent's last heartbeat, whereas
+    /// repmgr reports when the upstream was last seen.
     static List<String> csv(ClusterStatus cluster, ClusterView view) {
         int paused = view.policy().paused().isPresent() ? 1 : 0;
         return cluster.nodes().stream().map(node -> csv(node, paused)).toList();

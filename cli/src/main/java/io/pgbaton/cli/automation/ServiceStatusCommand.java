@@ -21,19 +21,19 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/// `pgbaton service status`: may pgbaton act by itself, cluster by cluster.
+/// `pgbaton service status`: shows whether automatic failover is enabled for each cluster.
 @Command(
         name = "status",
         description = {
-            "Shows for each cluster whether automatic failover is on or paused, by whom and until when, when it last "
-                    + "failed over, and which standbys confirm commits. Without a cluster the whole fleet.",
-            "Also reports missing or unsafe Kafka topics, and clusters for which no failover service decides."
+            "Shows whether automatic failover is on or paused, who paused it and until when, the time of the last "
+                    + "failover, and the synchronous standbys. Shows all clusters if none is specified.",
+            "Also reports missing or unsafe Kafka topics, and clusters that no failover service manages."
         },
         footer = {
             "",
             "Examples:",
             "  pgbaton service status",
-            "  pgbaton service status orders --csv    a line for each node, as repmgr has it"
+            "  pgbaton service status orders --csv    One line per node, in repmgr's format"
         })
 public final class ServiceStatusCommand implements Verb {
 
@@ -42,20 +42,20 @@ public final class ServiceStatusCommand implements Verb {
     @Mixin
     private ClusterChoice cluster = new ClusterChoice();
 
-    @Option(names = "--compact", description = "without reason, last failover, and for whom commits wait")
+    @Option(names = "--compact", description = "Omit the reason, the last failover and the synchronous standbys")
     private boolean compact;
 
-    @Option(names = "--detail", hidden = true, description = "repmgr's; cluster show has location and priority")
+    @Option(names = "--detail", hidden = true, description = "Accepted for repmgr compatibility; cluster show lists location and priority")
     private boolean detail;
 
     @ArgGroup
     private Form form = new Form();
 
     static final class Form {
-        @Option(names = "--csv", description = "repmgr's line for each node; for the fleet the cluster first")
+        @Option(names = "--csv", description = "Print one line per node in repmgr's CSV format, prefixed with the cluster name if all clusters are shown")
         boolean csv;
 
-        @Option(names = "--json", description = "the views in force")
+        @Option(names = "--json", description = "Print the current cluster views as JSON")
         boolean json;
     }
 
@@ -76,7 +76,7 @@ public final class ServiceStatusCommand implements Verb {
         try {
             return printViews(failover, meant) && bus.problems().isEmpty() ? ExitCode.SUCCESS : ExitCode.ISSUES_FOUND;
         } finally {
-            // also after a failure: a loss of Kafka's data explains why a cluster is unknown
+            // Print these after a failure too: data loss in Kafka explains why a cluster is unknown.
             bus.problems().forEach(session::progress);
             bus.warnings().forEach(warning -> session.progress("warning: " + warning));
         }
@@ -90,7 +90,7 @@ public final class ServiceStatusCommand implements Verb {
         answered.odd().forEach(odd -> session.progress(odd.line()));
         boolean whole = answered.odd().isEmpty();
         if (detail) {
-            session.progress("--detail: location and priority are in pgbaton cluster show");
+            session.progress("--detail is ignored: pgbaton cluster show lists location and priority");
         }
         if (form.csv) {
             whole &= csv(views, meant.isEmpty());
@@ -102,7 +102,7 @@ public final class ServiceStatusCommand implements Verb {
         return whole;
     }
 
-    /// Whether all could be told.
+    /// Returns whether every cluster's status was readable.
     private boolean csv(List<ClusterView> views, boolean namesClusters) {
         MonitorClient monitor = session.monitor();
         boolean whole = true;

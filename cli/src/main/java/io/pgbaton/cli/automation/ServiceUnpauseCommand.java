@@ -14,12 +14,12 @@ import java.time.Duration;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/// `pgbaton service unpause`: what is automatic may happen again.
+/// `pgbaton service unpause`: resumes automatic failover for a cluster.
 @Command(
         name = "unpause",
         aliases = "resume",
         description = {
-            "Ends a pause. What has become due meanwhile happens now: with a primary that is lost, a failover."
+            "Resumes automatic failover. If the primary failed during the pause, a failover starts immediately."
         },
         footer = {"", "Examples:", "  pgbaton service unpause orders"})
 public final class ServiceUnpauseCommand implements Verb {
@@ -40,7 +40,7 @@ public final class ServiceUnpauseCommand implements Verb {
     public ExitCode call() {
         ClusterId meant = cluster.in(session);
         OperatorRequest request = new OperatorRequest(
-                "end of the pause of " + meant, meant, new Request.Resume(), Duration.ofSeconds(15));
+                "unpause of " + meant, meant, new Request.Resume(), Duration.ofSeconds(15));
         return new NodeRequest(request, ExitCode.BAD_CONFIG, "automatic failover of " + meant + " is on again")
                 .run(new RequestRunner(session, session.failover(), options));
     }

@@ -1,4 +1,5 @@
-/// What pgbaton does by itself: paused, resumed, explained, tried out, allowed to lose something.
+/// Commands that control and explain automatic failover: pause, unpause, explain, what-if, acknowledge and
+/// accept-loss.
 @NullMarked
 package io.pgbaton.cli.automation;
 

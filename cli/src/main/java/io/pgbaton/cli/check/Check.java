@@ -1,6 +1,6 @@
 package io.pgbaton.cli.check;
 
-/// One thing that `node check` looks at: repmgr's words for it in the overview, its option, and its Nagios label.
+/// A check that `node check` performs, with its repmgr-compatible title, option and Nagios label.
 public enum Check {
     ROLE("Server role", "--role", "SERVER_ROLE"),
     REPLICATION_LAG("Replication lag", "--replication-lag", "REPLICATION_LAG"),
@@ -30,7 +30,8 @@ public enum Check {
         return option;
     }
 
-    /// As repmgr prints it, so that what reads its output goes on working; ours are named alike.
+    /// Returns the label that repmgr prints, so that existing parsers keep working. Checks specific to pgbaton use
+    /// the same pattern.
     public String label() {
         return this == LEASE || this == AGENT ? "PGBATON_" + label : "REPMGR_" + label;
     }

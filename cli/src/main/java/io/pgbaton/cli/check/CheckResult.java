@@ -5,7 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/// How a check ended. `measured` is Nagios' performance data.
+/// The result of a check. `measured` is the Nagios performance data.
 public record CheckResult(Level level, String details, List<Measure> measured) {
 
     public enum Level {
@@ -25,7 +25,7 @@ public record CheckResult(Level level, String details, List<Measure> measured) {
         }
     }
 
-    /// `lag=12;300;600`: a value, and from where on it is a warning and critical, where there is such a limit.
+    /// A value followed by its warning and critical thresholds, if any, as in `lag=12;300;600`.
     public record Measure(String name, List<String> values) {
         @Override
         public String toString() {
@@ -53,12 +53,12 @@ public record CheckResult(Level level, String details, List<Measure> measured) {
         return new CheckResult(level, details, List.copyOf(more));
     }
 
-    /// `OK (0 seconds)`.
+    /// Formats the result as in `OK (0 seconds)`.
     public String text() {
         return level + " (" + details + ")";
     }
 
-    /// One line for Nagios and its kin: `REPMGR_REPLICATION_LAG OK: 0 seconds | lag=0;300;600`.
+    /// Formats the result as Nagios plugin output, as in `REPMGR_REPLICATION_LAG OK: 0 seconds | lag=0;300;600`.
     public String nagios(Check check) {
         String data = measured.stream().map(Measure::toString).collect(Collectors.joining(" "));
         return check.label() + " " + level + ": " + details + (data.isEmpty() ? "" : " | " + data);

@@ -15,8 +15,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/// Looks at one node of a cluster: by the monitor's picture, and for what only its agent knows by what that says. One
-/// that is out of reach makes such a check unknown.
+/// Checks one node, using the monitor's status and the node's agent. A check that needs the agent is UNKNOWN if the
+/// agent is unreachable.
 public final class NodeChecks {
 
     private static final String SLOT = "repmgr_slot_";
@@ -53,7 +53,7 @@ public final class NodeChecks {
             return CheckResult.ok("node is witness");
         }
         if (node.reported().state() != ServerState.RUNNING || reported == null) {
-            return CheckResult.critical("node is registered as " + word(node.role()) + " and its server does not run");
+            return CheckResult.critical("node is registered as " + word(node.role()) + " but PostgreSQL is not running");
         }
         return reported == node.role()
                 ? CheckResult.ok("node is " + word(reported))
@@ -73,7 +73,7 @@ public final class NodeChecks {
         Long millis = position == null ? null : position.lagMillis();
         Long bytes = position == null ? null : position.lagBytes();
         if (millis == null && (bytes == null || bytes > 0)) {
-            return CheckResult.unknown("the node says nothing of its lag");
+            return CheckResult.unknown("the node does not report its lag");
         }
         long seconds = millis == null ? 0 : millis / 1_000;
         String details = seconds + " seconds" + (bytes == null ? "" : ", " + Amounts.bytes(bytes));
@@ -84,7 +84,7 @@ public final class NodeChecks {
         return agent.map(AgentClient.Node::archiveReady)
                 .map(files -> limited(files, thresholds.archive(), files + " pending archive ready files")
                         .with("files", files, limits(thresholds.archive())))
-                .orElseGet(() -> CheckResult.unknown("the node's agent does not say"));
+                .orElseGet(() -> CheckResult.unknown("no data from the node's agent"));
     }
 
     private CheckResult upstream() {
@@ -96,7 +96,7 @@ public final class NodeChecks {
                 .orElseGet(() -> CheckResult.critical("node is not attached to an upstream"));
     }
 
-    /// Standbys that stream from nobody are the primary's to have.
+    /// A standby without an upstream is reported as missing from the primary.
     private CheckResult downstream() {
         Optional<String> uncommitted = uncommitted();
         if (uncommitted.isPresent()) {
@@ -121,7 +121,7 @@ public final class NodeChecks {
         return result.with("attached", attached.size()).with("missing", missing.size());
     }
 
-    /// Standbys that commits wait for and that are not there are the monitor's to know.
+    /// Returns the monitor's issue about commits that are blocked waiting for a synchronous standby.
     private Optional<String> uncommitted() {
         return node.node().equals(cluster.primary())
                 ? issue("Nothing is committed on " + node.profile().name() + ":")
@@ -139,7 +139,7 @@ public final class NodeChecks {
                     int all = said.slots().size();
                     return slots(said).with("slots", all, said.idleSlots().size());
                 })
-                .orElseGet(() -> CheckResult.unknown("the node's agent does not say"));
+                .orElseGet(() -> CheckResult.unknown("no data from the node's agent"));
     }
 
     private static CheckResult slots(AgentClient.Node said) {
@@ -147,10 +147,10 @@ public final class NodeChecks {
         int all = said.slots().size();
         Map<String, Long> unused = new TreeMap<>(said.unusedSlots());
         if (!unused.isEmpty()) {
-            return CheckResult.critical("on this standby nobody uses "
+            return CheckResult.critical("unused replication slots on this standby: "
                     + unused.entrySet().stream()
                             .map(slot ->
-                                    slot.getKey() + ", which holds " + Amounts.bytes(slot.getValue()) + " of log back")
+                                    slot.getKey() + " retains " + Amounts.bytes(slot.getValue()) + " of WAL")
                             .collect(Collectors.joining("; "))
                     + ": SELECT pg_drop_replication_slot('"
                     + unused.keySet().iterator().next() + "')");
@@ -162,10 +162,10 @@ public final class NodeChecks {
                 + (idle.size() == 1 ? "is" : "are") + " inactive: " + String.join(", ", idle));
     }
 
-    /// The agent makes them by itself; with `use_replication_slots` off there are none to miss.
+    /// The agent creates slots automatically. With `use_replication_slots` off, none are expected.
     private CheckResult missingSlots() {
         if (agent.isEmpty()) {
-            return CheckResult.unknown("the node's agent does not say");
+            return CheckResult.unknown("no data from the node's agent");
         }
         List<String> there = List.copyOf(agent.get().slots().keySet());
         boolean used = there.stream().anyMatch(slot -> slot.startsWith(SLOT));
@@ -189,28 +189,28 @@ public final class NodeChecks {
         String lease = node.reported().lease();
         if (!node.node().equals(cluster.primary())) {
             return "held".equals(lease)
-                    ? CheckResult.critical("node holds a lease and is not the primary of the view")
+                    ? CheckResult.critical("node holds a lease but is not the primary in the current view")
                     : CheckResult.ok("N/A - node is " + word(node.role()));
         }
         return "held".equals(lease)
                 ? CheckResult.ok("held")
-                : CheckResult.critical("the primary holds no lease: it accepts no writes");
+                : CheckResult.critical("the primary holds no lease and does not accept writes");
     }
 
     private CheckResult agent() {
         long age = node.reported().ageMillis();
         boolean silent = age < 0 || node.status().contains("unreachable");
-        String heard = age < 0 ? "agent was never heard" : "agent was heard " + Amounts.millis(age) + " ago";
+        String heard = age < 0 ? "no heartbeat received from the agent" : "last heartbeat " + Amounts.millis(age) + " ago";
         return silent ? CheckResult.critical(heard) : CheckResult.ok(heard);
     }
 
     private static CheckResult limited(long value, Thresholds.Limits limits, String details) {
         if (value >= limits.critical()) {
-            return CheckResult.critical(details + ", critical from " + limits.critical() + " on");
+            return CheckResult.critical(details + ", critical threshold: " + limits.critical());
         }
         return value >= limits.warning()
                 ? new CheckResult(
-                        CheckResult.Level.WARNING, details + ", a warning from " + limits.warning() + " on", List.of())
+                        CheckResult.Level.WARNING, details + ", warning threshold: " + limits.warning(), List.of())
                 : CheckResult.ok(details);
     }
 

@@ -2,16 +2,17 @@ package io.pgbaton.cli.check;
 
 import java.util.Map;
 
-/// From where on a lag (seconds) or the log that waits to be archived (files) is a warning, and critical. repmgr's
-/// parameters and defaults.
+/// Warning and critical thresholds for replication lag (seconds) and unarchived WAL (files). The setting names and
+/// defaults are repmgr's.
 public record Thresholds(Limits lag, Limits archive) {
 
     public static final Thresholds USUAL = new Thresholds(new Limits(300, 600), new Limits(16, 128));
 
-    /// Numbers of 1 and more.
+    /// Both values are at least 1.
     public record Limits(long warning, long critical) {}
 
-    /// `settings` are those of a configuration file; others than numbers are left to the agent, which refuses them.
+    /// Reads the thresholds from a configuration file's settings. Invalid values are ignored here, because the
+    /// agent rejects them.
     public static Thresholds of(Map<String, String> settings) {
         return new Thresholds(
                 limits(settings, "replication_lag", USUAL.lag()), limits(settings, "archive_ready", USUAL.archive()));

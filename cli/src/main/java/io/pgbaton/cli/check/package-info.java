@@ -1,4 +1,4 @@
-/// `node check`: what is looked at, and how well it is, as Nagios and Icinga understand it.
+/// The checks of `node check`, with output compatible with Nagios and Icinga.
 @NullMarked
 package io.pgbaton.cli.check;
 

@@ -10,7 +10,8 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// A node's own agent: it knows its server best, and cannot always be reached from here.
+/// Client for a node's agent. The agent has the most detail about its server, but may be unreachable from this
+/// host.
 public final class AgentClient {
 
     private final String url;
@@ -25,9 +26,12 @@ public final class AgentClient {
         return url;
     }
 
-    /// `GET /api/v1/node`, as far as it is of use here: `slots` are the bytes of log that each slot holds back,
-    /// `idleSlots` those nobody uses, `unusedSlots` what those of others hold back on a standby; `archiveReady`
-    /// the segments that wait for `archive_command`, null when the agent cannot count them.
+    /// The used fields of `GET /api/v1/node`.
+    ///
+    /// @param slots bytes of WAL that each slot retains
+    /// @param idleSlots the inactive slots
+    /// @param unusedSlots bytes retained on a standby by unused slots that pgbaton does not manage
+    /// @param archiveReady segments waiting for `archive_command`, or null if the agent cannot count them
     public record Node(
             Heartbeat heartbeat,
             long busAckAgeMillis,
@@ -47,29 +51,29 @@ public final class AgentClient {
         }
     }
 
-    /// Fails when it does not answer, as from another network it may not.
+    /// Fails if the agent does not respond, which is expected from another network.
     public Node node() {
         return get("/api/v1/node").as(Node.class);
     }
 
-    /// What its host reaches, tried now.
+    /// Tests connectivity from this agent's host.
     public Reach reach() {
         return get("/api/v1/reach").as(Reach.class);
     }
 
-    /// What the host of another node reaches, as that node's agent tells this one.
+    /// Tests connectivity from another node's host, with this agent relaying the request.
     public Reach reach(NodeId of) {
         return get("/api/v1/reach?of=" + of).as(Reach.class);
     }
 
-    /// Agents know no tokens.
+    /// Agents authenticate clients by certificate only, not by token.
     private ServiceResponse get(String page) {
         ServiceResponse answer =
-                new ServiceClient(ServiceAddresses.parse("agent's", "advertised_url", url), login).get(page);
+                new ServiceClient(ServiceAddresses.parse("agent", "advertised_url", url), login).get(page);
         if (answer.status() == HttpURLConnection.HTTP_FORBIDDEN) {
-            throw CommandFailed.badConfig("the agent at " + url + " tells this only to who shows a certificate of the"
-                    + " fleet: `pgbaton security issue person/NAME/viewer/*` makes one, and --credentials names its"
-                    + " folder");
+            throw CommandFailed.badConfig("the agent at " + url + " requires a client certificate:"
+                    + " create one with `pgbaton security issue person/NAME/viewer/*` and pass its directory with"
+                    + " --credentials");
         }
         return answer.orRefusal();
     }

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 
-/// The failover service: the view in force, and what operators ask.
+/// Client for the failover service: cluster views and operator requests.
 public final class FailoverClient {
 
     private final ServiceClient service;
@@ -32,7 +32,8 @@ public final class FailoverClient {
                 .as(RequestStatus.class);
     }
 
-    /// Empty while the service does not know the request: just after a restart it still reads its logs.
+    /// Returns empty if the service does not know the request, as when it is still replaying its topics after a
+    /// restart.
     public Optional<RequestStatus> status(RequestId id) {
         ServiceResponse answer = service.get("/api/v1/requests/" + id);
         return answer.status() == 404
@@ -40,30 +41,30 @@ public final class FailoverClient {
                 : Optional.of(answer.orRefusal().as(RequestStatus.class));
     }
 
-    /// What is wrong with the bus, and what is unsafe about it, a line for each thing.
+    /// Kafka problems and safety warnings, one line each.
     public record BusReport(List<String> problems, List<String> warnings) {
 
         public BusReport {
-            // an older service leaves them out
+            // Older services omit these fields.
             problems = List.copyOf(Objects.requireNonNullElse(problems, List.of()));
             warnings = List.copyOf(Objects.requireNonNullElse(warnings, List.of()));
         }
     }
 
-    /// Empty where the service does not tell.
+    /// Returns an empty report if the service does not provide one.
     public BusReport bus() {
         ServiceResponse answer = service.get("/api/v1/ownership");
         return answer.isGood() ? answer.as(BusReport.class) : new BusReport(List.of(), List.of());
     }
 
-    /// Why the last decisions about a cluster fell as they did; empty when there were none lately.
+    /// Returns the explanations of recent decisions about a cluster.
     public List<Explanation> explanations(ClusterId cluster) {
         return List.of(service.get("/api/v1/clusters/" + cluster + "/explanations")
                 .orRefusal()
                 .as(Explanation[].class));
     }
 
-    /// What would happen if `node` died now.
+    /// Predicts what would happen if `node` failed now.
     public WhatIf whatIf(ClusterId cluster, NodeId node) {
         return service.get("/api/v1/clusters/" + cluster + "/what-if?node=" + node)
                 .orRefusal()
@@ -74,8 +75,8 @@ public final class FailoverClient {
         return viewIn(answerOn(cluster));
     }
 
-    /// What the service does not know, or answers oddly, is told of that cluster. Fails when there is no answer
-    /// at all.
+    /// Returns the views, and an error entry for each cluster that is unknown or unreadable. Fails if the service
+    /// is unreachable.
     public PartialList<ClusterView> views(List<ClusterId> clusters) {
         List<ClusterView> all = new ArrayList<>();
         List<PartialList.Odd> odd = new ArrayList<>();

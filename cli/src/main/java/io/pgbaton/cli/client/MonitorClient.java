@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// The monitor service: how the fleet stands, and what happened.
+/// Client for the monitor service: cluster status, events, history and the audit log.
 public final class MonitorClient {
 
     private static final int AUDIT_AT_ONCE = 1_000;
@@ -30,15 +30,16 @@ public final class MonitorClient {
         this.service = new ServiceClient(addresses, login);
     }
 
-    /// What it said of its own safety with what it answered until now, a line for each thing.
+    /// Returns the security warnings that the service has sent with its responses so far.
     public List<String> warnings() {
         return service.warnings();
     }
 
     private record Lent(String code) {}
 
-    /// By which a browser logs in as who asks: once, within minutes, at the instance that answered. `page` is where
-    /// browsers reach that; empty: as it was reached now.
+    /// Returns a single-use link that logs a browser in as the caller. It expires within minutes and works only on
+    /// the instance that issued it. The argument is the web UI's public URL, and defaults to the address of this
+    /// request.
     public String loginLink(Optional<String> page) {
         ServiceResponse answer = service.post(LINK, Map.of()).orRefusal();
         String base =
@@ -51,12 +52,12 @@ public final class MonitorClient {
         return clusters(ClusterStatus.class);
     }
 
-    /// The clusters of the fleet, also those of which nothing else can be read.
+    /// Returns the names of all clusters, including those whose status is otherwise unreadable.
     public List<ClusterId> names() {
         return clusters(Named.class).all().stream().map(Named::cluster).toList();
     }
 
-    /// Page by page.
+    /// Fetches all pages.
     private <T> PartialList<T> clusters(Class<T> type) {
         List<T> all = new ArrayList<>();
         List<PartialList.Odd> odd = new ArrayList<>();
@@ -77,7 +78,7 @@ public final class MonitorClient {
         return service.get("/api/v1/clusters/" + cluster).orRefusal().as(ClusterStatus.class);
     }
 
-    /// As a list of one: what cannot be read of it hides nothing that is told with it.
+    /// Returns one cluster as a list, so that an unreadable status does not fail the whole command.
     public PartialList<ClusterStatus> only(ClusterId cluster) {
         ServiceResponse answer = service.get("/api/v1/clusters/" + cluster).orRefusal();
         try {
@@ -87,12 +88,12 @@ public final class MonitorClient {
         }
     }
 
-    /// Newest first.
+    /// Returns matching events, newest first.
     public PartialList<ClusterEvent> events(EventFilter filter) {
         return service.get("/api/v1/events?" + filter.query()).orRefusal().each(ClusterEvent.class);
     }
 
-    /// Oldest first.
+    /// Returns matching samples, oldest first.
     public List<HistorySample> history(HistoryFilter filter) {
         return List.of(
                 service.get("/api/v1/history?" + filter.query()).orRefusal().as(HistorySample[].class));
@@ -102,7 +103,7 @@ public final class MonitorClient {
         return audit("limit=" + limit);
     }
 
-    /// The next entries after a position, oldest first; none when it was the last.
+    /// Returns the next entries after a position, oldest first, or an empty list at the end.
     public List<AuditEntry> auditAfter(long position) {
         return audit("after=" + position + "&limit=" + AUDIT_AT_ONCE);
     }
@@ -111,12 +112,12 @@ public final class MonitorClient {
         return List.of(service.get("/api/v1/audit?" + query).orRefusal().as(AuditEntry[].class));
     }
 
-    /// Deletes samples for some seconds; what is left says the answer.
+    /// Deletes samples for a few seconds. The response indicates whether any remain.
     public HistoryCleanup.Done cleanUp(HistoryCleanup wanted) {
         return service.post("/api/v1/history/cleanup", wanted).orRefusal().as(HistoryCleanup.Done.class);
     }
 
-    /// Which samples are wanted: those since `from`, of one standby or all.
+    /// Selects the samples since `from`, for one standby or for all.
     public record HistoryFilter(ClusterId cluster, Optional<NodeId> node, Instant from) {
 
         private static final int MOST = 50_000;
@@ -126,7 +127,7 @@ public final class MonitorClient {
         }
     }
 
-    /// Which events are wanted; what is empty does not matter.
+    /// Selects events. An empty component matches everything.
     public record EventFilter(Optional<ClusterId> cluster, Optional<NodeId> node, Optional<String> kind, int limit) {
 
         String query() {

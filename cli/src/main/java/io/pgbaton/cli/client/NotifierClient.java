@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// The notifier: who was told what, and who is to be.
+/// Client for the notifier service: the delivery log, subscriptions, incidents and silences.
 public final class NotifierClient {
 
     private static final String SUBSCRIPTIONS = "/api/v1/subscriptions";
@@ -24,7 +24,7 @@ public final class NotifierClient {
         this.service = new ServiceClient(addresses, login);
     }
 
-    /// A row of the delivery log. `turn` is what the event did to the `incident` it is about; `state` is
+    /// A row of the delivery log. `turn` is the transition that the event caused in its `incident`. `state` is
     /// pending, delivered, dead or withheld.
     public record LoggedMessage(String id, About about, To addressed, Standing state, List<Tried> attempts) {
 
@@ -54,7 +54,7 @@ public final class NotifierClient {
         public record Tried(int number, Instant at, String result, String reply, long millis) {}
     }
 
-    /// Which rows of the log: of the event with this id or of this kind, and so on. What is empty does not matter.
+    /// Selects delivery log rows. `event` is an event ID or type. An empty component matches everything.
     public record LogFilter(
             String event, Optional<ClusterId> cluster, String state, String target, Optional<Instant> since) {
 
@@ -71,13 +71,13 @@ public final class NotifierClient {
         }
     }
 
-    /// Newest first.
+    /// Returns matching rows, newest first.
     public PartialList<LoggedMessage> log(int limit, LogFilter filter) {
         String first = "/api/v1/deliveries?limit=" + Math.min(limit, ROWS_AT_ONCE) + filter.query();
         return pages(first, limit, LoggedMessage.class);
     }
 
-    /// Page by page, until there are enough.
+    /// Fetches pages until the limit is reached.
     private <T> PartialList<T> pages(String first, int most, Class<T> type) {
         List<T> all = new ArrayList<>();
         List<PartialList.Odd> odd = new ArrayList<>();
@@ -94,33 +94,34 @@ public final class NotifierClient {
 
     public record Checked(int subscriptions, int receivers) {}
 
-    /// Fails with the first thing that is wrong in the text of a subscriptions file.
+    /// Validates the text of a subscriptions file, and fails with the first error.
     public Checked check(String yaml) {
         return service.post("/api/v1/subscriptions/check", Map.of("yaml", yaml))
                 .orRefusal()
                 .as(Checked.class);
     }
 
-    /// The JSON Schema of the file, as the service reads it.
+    /// Returns the JSON Schema of the subscriptions file.
     public Map<?, ?> schema() {
         return service.get("/api/v1/subscriptions/schema").orRefusal().as(Map.class);
     }
 
-    /// Who hears of what. `from` is `file` or `rest`, `subscription` what was written for one that was made by REST.
+    /// A subscription. `from` is `file` or `rest`. `subscription` is the definition of one that was created through
+    /// the REST API.
     public record Subscribed(
             String name,
             String from,
             List<String> to,
             @Nullable Map<String, Object> subscription) {}
 
-    /// `complaints` say what is written and not in force.
+    /// `complaints` describe subscriptions that are defined but not in effect.
     public record Subscribers(long edition, List<Subscribed> subscriptions, List<String> complaints) {}
 
     public Subscribers subscribers() {
         return service.get(SUBSCRIPTIONS).orRefusal().as(Subscribers.class);
     }
 
-    /// What came of a change, or would come of it: `previews` are what receivers would be told.
+    /// The result of a change or dry run. `previews` are the messages that receivers would get.
     public record Resubscribed(
             long edition,
             @Nullable List<String> subscriptions,
@@ -129,7 +130,7 @@ public final class NotifierClient {
         public record Told(String target, @Nullable Map<String, String> head, String body) {}
     }
 
-    /// How a change is made: of this `edition`, or only tried.
+    /// The options of a change. It applies only if the subscriptions are still at this `edition`.
     public record Terms(long edition, String by, boolean dryRun) {
 
         private String query() {
@@ -141,7 +142,8 @@ public final class NotifierClient {
         }
     }
 
-    /// Makes or changes one; with an empty name, what `yaml` lists takes the place of all that were made so.
+    /// Creates or updates a subscription. With an empty name, the list in `yaml` replaces all subscriptions created
+    /// through the REST API.
     public Resubscribed subscribe(String name, String yaml, Terms terms) {
         String path = name.isEmpty() ? SUBSCRIPTIONS : pathOf(name);
         return service.put(path + terms.query(), Map.of("yaml", yaml), terms.tag())
@@ -161,14 +163,14 @@ public final class NotifierClient {
 
     public record Trial(String target, String result, String reply, long millis) {}
 
-    /// Sends one harmless message.
+    /// Sends a test message.
     public Trial test(String target, String by) {
         return service.post("/api/v1/targets/test", Map.of("target", target, "by", by))
                 .orRefusal()
                 .as(Trial.class);
     }
 
-    /// What a receiver gets: `head` are headers and the like.
+    /// The message that a receiver would get. `head` contains its headers.
     public record Preview(Map<String, String> head, String body) {}
 
     public Preview preview(String target, String event) {
@@ -178,7 +180,7 @@ public final class NotifierClient {
                 .as(Preview.class);
     }
 
-    /// Which deliveries are made again; what is null does not matter.
+    /// Selects the deliveries to retry. A null component matches everything.
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record Replay(
             @Nullable String id,
@@ -207,7 +209,7 @@ public final class NotifierClient {
             int times,
             String details) {}
 
-    /// Newest first; those that are over only when `all`.
+    /// Returns incidents, newest first. Resolved incidents are included only if `all` is true.
     public PartialList<OpenIncident> incidents(boolean all) {
         return pages("/api/v1/incidents?all=" + all, Integer.MAX_VALUE, OpenIncident.class);
     }
@@ -225,7 +227,7 @@ public final class NotifierClient {
         service.post(path, Map.of("by", by)).orRefusal();
     }
 
-    /// `labels` are conditions on the labels of alerts, of a silence that was made at Alertmanager.
+    /// A silence. `labels` are the label matchers of a silence that was created in Alertmanager.
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record Quiet(
             @Nullable String id,

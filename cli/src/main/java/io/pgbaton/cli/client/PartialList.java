@@ -2,8 +2,8 @@ package io.pgbaton.cli.client;
 
 import java.util.List;
 
-/// Several records as a service answered them: those that could be read, and those that could not, so that an odd
-/// one hides nothing else.
+/// The records of a response, split into readable and unreadable ones so that one bad record does not hide the
+/// rest.
 public record PartialList<T>(List<T> all, List<Odd> odd) {
 
     public PartialList {
@@ -11,7 +11,7 @@ public record PartialList<T>(List<T> all, List<Odd> odd) {
         odd = List.copyOf(odd);
     }
 
-    /// What could not be read, and why. `cluster` is the one it is about, `?` when not even that is told.
+    /// A record that could not be read. `cluster` is `?` if even the cluster name is unknown.
     public record Odd(String cluster, String why) {
 
         public String line() {

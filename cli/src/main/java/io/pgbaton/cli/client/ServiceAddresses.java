@@ -5,7 +5,7 @@ import java.net.URI;
 import java.util.Arrays;
 import java.util.List;
 
-/// Where a service is: one address or several, tried in this order. `option` is what sets them.
+/// The addresses of a service, tried in order. `option` is the command-line option that sets them.
 public record ServiceAddresses(String service, String option, List<URI> all) {
 
     public ServiceAddresses {
@@ -20,7 +20,7 @@ public record ServiceAddresses(String service, String option, List<URI> all) {
                 .map(address -> parseOne(option, address))
                 .toList();
         if (addresses.isEmpty()) {
-            throw CommandFailed.badConfig(option + " is empty: give an address such as http://127.0.0.1:8742");
+            throw CommandFailed.badConfig(option + " is empty: specify an address such as http://127.0.0.1:8742");
         }
         return new ServiceAddresses(service, option, addresses);
     }
@@ -42,6 +42,6 @@ public record ServiceAddresses(String service, String option, List<URI> all) {
 
     private static CommandFailed badAddress(String option, String address) {
         return CommandFailed.badConfig(
-                option + " \"" + address + "\" is no address: write it as http://host:port or https://host:port");
+                option + " \"" + address + "\" is not a valid URL: use http://host:port or https://host:port");
     }
 }

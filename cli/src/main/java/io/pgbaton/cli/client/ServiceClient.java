@@ -21,9 +21,10 @@ import java.util.Set;
 import javax.net.ssl.SSLHandshakeException;
 import org.jspecify.annotations.Nullable;
 
-/// One kind of service, reached at the first of its addresses that answers and is in order. By the JDK's old
-/// HTTP client: the new one has threads and a TLS context of its own, and takes longer to start than everything
-/// else here.
+/// Sends each request to the first address of a service that responds without a server error.
+///
+/// It uses `HttpURLConnection` because `java.net.http.HttpClient` starts its own threads and TLS context, which
+/// would dominate the CLI's startup time.
 final class ServiceClient {
 
     private static final Duration TO_CONNECT = Duration.ofSeconds(2);
@@ -43,7 +44,7 @@ final class ServiceClient {
         this.login = login;
     }
 
-    /// `edition` is what `If-Match` says; empty: nothing.
+    /// `edition` is the `If-Match` value, or empty for none.
     private record Question(
             String method, String path, @Nullable Object record, String edition) {}
 
@@ -51,22 +52,22 @@ final class ServiceClient {
         return firstAnswer(new Question("GET", path, null, ""));
     }
 
-    /// The record carries an id, so that a second address that gets it too does nothing twice.
+    /// The record carries an ID, so retrying at a second address is idempotent.
     ServiceResponse post(String path, Object record) {
         return firstAnswer(new Question("POST", path, record, ""));
     }
 
-    /// Puts it there, unless somebody has changed what is there since this `edition`.
+    /// Replaces the resource unless it has changed since this `edition`.
     ServiceResponse put(String path, Object record, String edition) {
         return firstAnswer(new Question("PUT", path, record, edition));
     }
 
-    /// Likewise.
+    /// Deletes the resource unless it has changed since this `edition`.
     ServiceResponse delete(String path, String edition) {
         return firstAnswer(new Question("DELETE", path, null, edition));
     }
 
-    /// What the service said until now of its own safety, a line for each thing.
+    /// Returns the security warnings that the service has sent so far.
     List<String> warnings() {
         return List.copyOf(warnings);
     }
@@ -89,8 +90,8 @@ final class ServiceClient {
         }
         throw new CommandFailed(
                 ExitCode.CONNECTION,
-                "no answer from the " + addresses.service() + " service at " + String.join(", ", failures)
-                        + ": start it, or say where it is with " + addresses.option());
+                "no response from the " + addresses.service() + " service at " + String.join(", ", failures)
+                        + ": start it, or specify its address with " + addresses.option());
     }
 
     private ServiceResponse ask(URI address, Question question) throws IOException {
@@ -137,7 +138,7 @@ final class ServiceClient {
             for (int length = 0; body != null && length >= 0; length = body.read(chunk)) {
                 read.write(chunk, 0, length);
                 if (System.nanoTime() > deadline) {
-                    throw new SocketTimeoutException("not whole in time");
+                    throw new SocketTimeoutException("timed out reading the response");
                 }
             }
         }
@@ -146,11 +147,11 @@ final class ServiceClient {
 
     private static String why(IOException e) {
         return switch (e) {
-            case SocketTimeoutException _ -> "no answer in time";
+            case SocketTimeoutException _ -> "timed out";
             case UnknownHostException _ -> "unknown host";
             case ConnectException _ -> "connection refused";
             case SSLHandshakeException _ ->
-                "its certificate does not count here: is --credentials this fleet's folder? " + e.getMessage();
+                "its certificate is not trusted; check that --credentials belongs to this fleet: " + e.getMessage();
             default -> e.getMessage() == null ? e.getClass().getSimpleName() : e.getMessage();
         };
     }

@@ -10,8 +10,8 @@ import java.util.function.Supplier;
 import javax.net.ssl.HttpsURLConnection;
 import org.jspecify.annotations.Nullable;
 
-/// By what a service knows who asks, and this program the service: a token, and the folder with the fleet's
-/// authorities and perhaps a certificate. Nothing is read before a service needs it.
+/// The credentials for calling a service: a token, and a directory with the CA certificates and an optional client
+/// certificate. Both are loaded on first use.
 public final class ServiceLogin {
 
     private final Supplier<Optional<String>> token;
@@ -25,12 +25,13 @@ public final class ServiceLogin {
         this.folder = folder;
     }
 
-    /// For addresses that the bus told: whoever could write there would get the token.
+    /// Returns credentials for addresses that were read from Kafka. Anyone who can write to Kafka could otherwise
+    /// steal the token.
     public ServiceLogin withoutToken() {
         return new ServiceLogin(Optional::empty, folder);
     }
 
-    /// Before it connects.
+    /// Must be called before connecting.
     void prove(HttpURLConnection http, URI address) {
         if (http instanceof HttpsURLConnection secure) {
             tls().secure(secure);
@@ -40,18 +41,18 @@ public final class ServiceLogin {
         }
     }
 
-    /// What to do about an address that wants to know who asks; `said` are its own words.
+    /// Returns the error to report for an HTTP 401 response.
     CommandFailed refused(String service, URI address, String said) {
         if (token().isEmpty()) {
             return CommandFailed.badConfig(
-                    "the " + service + " service asks who you are: give a token with --token-file,"
-                            + " PGBATON_TOKEN or ~/.config/pgbaton/token (`pgbaton token create` makes one)");
+                    "the " + service + " service requires authentication: provide a token with --token-file,"
+                            + " PGBATON_TOKEN or ~/.config/pgbaton/token (create one with `pgbaton token create`)");
         }
         return CommandFailed.badConfig(
                 isPrivate(address)
-                        ? "the " + service + " service does not know you: " + said
-                        : "your token was not sent to " + address + ", where others could read it on the way: give an"
-                                + " address that begins with https://");
+                        ? "the " + service + " service rejected your credentials: " + said
+                        : "your token was not sent to " + address + " because the connection is not encrypted: use an"
+                                + " https:// address");
     }
 
     private static boolean isPrivate(URI address) {

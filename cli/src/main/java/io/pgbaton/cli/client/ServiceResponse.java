@@ -12,7 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// What a service answered, and from where, for messages.
+/// An HTTP response from a service, with the requested URL for error messages.
 final class ServiceResponse {
 
     private static final Pattern NEXT = Pattern.compile("<(/[^>]*)>\\s*;\\s*rel=\"?next\"?");
@@ -22,7 +22,7 @@ final class ServiceResponse {
     private final String from;
     private final @Nullable String links;
 
-    /// `from` is the address that was asked, `links` the header `Link`.
+    /// `from` is the requested URL, and `links` is the `Link` header.
     ServiceResponse(int status, byte[] body, String from, @Nullable String links) {
         this.status = status;
         this.body = body;
@@ -30,7 +30,7 @@ final class ServiceResponse {
         this.links = links;
     }
 
-    /// Where a list goes on, as a path.
+    /// Returns the path of the next page, if any.
     Optional<String> nextPage() {
         return Optional.ofNullable(links)
                 .map(NEXT::matcher)
@@ -50,12 +50,12 @@ final class ServiceResponse {
         return status / 100 == 2;
     }
 
-    /// A proxy's or the service's own "not now": another address may do better.
+    /// Whether the service or a proxy returned a 5xx status, in which case another address may work.
     boolean isOutOfOrder() {
         return status >= 500;
     }
 
-    /// This answer, unless the service refused with a sentence of its own.
+    /// Returns this response if it is successful, and otherwise fails with the service's error message.
     ServiceResponse orRefusal() {
         if (!isGood()) {
             throw CommandFailed.badConfig(error());
@@ -70,10 +70,10 @@ final class ServiceResponse {
         }
         throw new CommandFailed(
                 ExitCode.CONNECTION,
-                from + " answered " + oddity(read, type) + ": is a pgbaton service of this version there?");
+                from + " returned " + oddity(read, type) + ": check that the address belongs to a pgbaton service of the same version");
     }
 
-    /// A list whose elements are read each by itself.
+    /// Parses a list element by element.
     <T> PartialList<T> each(Class<T> type) {
         List<T> all = new ArrayList<>();
         List<PartialList.Odd> odd = new ArrayList<>();
@@ -90,7 +90,7 @@ final class ServiceResponse {
     }
 
     private static <T> String oddity(JsonCodec.Read<T> read, Class<T> type) {
-        String no = "no " + type.getSimpleName();
+        String no = "an invalid " + type.getSimpleName();
         return switch (read) {
             case JsonCodec.Known<T> _ -> "a " + type.getSimpleName();
             case JsonCodec.Unknown<T>(String kind) -> "a " + kind + " from another version of pgbaton";
@@ -99,7 +99,7 @@ final class ServiceResponse {
         };
     }
 
-    /// The service's own sentence: `{"error": "..."}`.
+    /// Returns the message in `{"error": "..."}`, or else the HTTP status.
     String error() {
         if (JsonCodec.read(body, JsonNode.class) instanceof JsonCodec.Known<JsonNode>(JsonNode json)
                 && json.path("error").isTextual()) {

@@ -18,8 +18,8 @@ import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 
-/// TLS as a fleet's folder says: whose certificates count, and which one to show. Without a folder Java's own
-/// authorities count. Only loaded when an address begins with https.
+/// The TLS configuration from a credentials directory: trusted CAs and the client certificate. Without a directory,
+/// Java's default trust store applies. Loaded only for https addresses.
 public final class ServiceTls {
 
     private static final char[] NO_PASSWORD = {};
@@ -32,7 +32,7 @@ public final class ServiceTls {
         } catch (CredentialsProblem e) {
             throw CommandFailed.badConfig(String.valueOf(e.getMessage()));
         } catch (GeneralSecurityException | IOException e) {
-            throw CommandFailed.badConfig("the credentials cannot be used: " + e.getMessage());
+            throw CommandFailed.badConfig("cannot load the credentials: " + e.getMessage());
         }
     }
 
@@ -44,7 +44,7 @@ public final class ServiceTls {
         return made;
     }
 
-    /// None where there are only the authorities: then a token says who asks.
+    /// Returns no key managers if there is no client certificate. A token then authenticates the caller.
     private static KeyManager[] keys(CredentialsFolder files) throws GeneralSecurityException, IOException {
         if (!Files.exists(files.certificate())) {
             return new KeyManager[0];
@@ -68,7 +68,8 @@ public final class ServiceTls {
         context.ifPresent(fleets -> http.setSSLSocketFactory(fleets.getSocketFactory()));
     }
 
-    /// For an address of this host: whatever it is called here, a certificate of the fleet is enough.
+    /// Secures a connection to the local host. Any certificate from the fleet's CA is accepted, regardless of host
+    /// name.
     public void secureOnThisHost(HttpsURLConnection http) {
         secure(http);
         http.setHostnameVerifier((_, _) -> true);

@@ -1,4 +1,4 @@
-/// The services and agents over HTTP, each at the first of its addresses that answers.
+/// HTTP clients for the services and agents. Each uses the first configured address that responds.
 @NullMarked
 package io.pgbaton.cli.client;
 

@@ -16,23 +16,23 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/// `pgbaton cluster cleanup`: old samples go from the history.
+/// `pgbaton cluster cleanup`: deletes old samples from the history database.
 @Command(
         name = "cleanup",
         description = {
-            "Deletes samples of a cluster from the history (repmgr.monitoring_history). Events stay.",
-            "It is seldom needed: the monitor service deletes by itself what is older than pgbaton.history.keep "
-                    + "(30 days)."
+            "Deletes a cluster's monitoring samples from the history database (repmgr.monitoring_history). Events are kept.",
+            "This is rarely needed: the monitor service automatically deletes samples older than pgbaton.history.keep "
+                    + "(default: 30 days)."
         },
         footer = {
             "",
             "Examples:",
             "  pgbaton cluster cleanup orders --keep-history 7 --dry-run",
-            "  pgbaton cluster cleanup orders --node-id 3             all of one standby"
+            "  pgbaton cluster cleanup orders --node-id 3             Delete all samples of one standby"
         })
 public final class ClusterCleanupCommand implements Verb {
 
-    /// Of a few seconds each.
+    /// Each call takes a few seconds.
     private static final int MOST_CALLS = 1_000;
 
     /// A hundred years, in days.
@@ -46,16 +46,16 @@ public final class ClusterCleanupCommand implements Verb {
     @Option(
             names = {"-k", "--keep-history"},
             paramLabel = "DAYS",
-            description = "keep what is younger (default: 0, nothing is kept)")
+            description = "Keep samples newer than this (default: 0, delete all)")
     private int keepDays;
 
-    @Option(names = "--node-id", paramLabel = "N", description = "of this standby only")
+    @Option(names = "--node-id", paramLabel = "N", description = "Delete only the samples of this standby")
     private @Nullable Integer nodeId;
 
-    @Option(names = "--dry-run", description = "count them; delete nothing")
+    @Option(names = "--dry-run", description = "Count the samples without deleting them")
     private boolean dryRun;
 
-    @Option(names = "--json", description = "for programs")
+    @Option(names = "--json", description = "Print the result as JSON")
     private boolean json;
 
     public ClusterCleanupCommand(Session session) {
@@ -80,7 +80,7 @@ public final class ClusterCleanupCommand implements Verb {
             session.progress(samples + " samples deleted");
         }
         throw new CommandFailed(
-                ExitCode.CONNECTION, samples + " samples of " + meant + " deleted, and there are more: run it again");
+                ExitCode.CONNECTION, samples + " samples of " + meant + " deleted, but more remain: run the command again");
     }
 
     record Cleaned(long samples, boolean dryRun) {}

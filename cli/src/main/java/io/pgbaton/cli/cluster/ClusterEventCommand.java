@@ -26,22 +26,22 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/// `pgbaton cluster event`: what happened, newest first.
+/// `pgbaton cluster event`: lists events, newest first.
 @Command(
         name = "event",
         aliases = "events",
-        description = "Shows what happened, newest first: failovers, promotions, rejoins, refusals with their reason.",
+        description = "Shows events, newest first: failovers, promotions, rejoins, and refusals with their reasons.",
         footer = {
             "",
             "Examples:",
-            "  pgbaton cluster event                              the last 20 events of the fleet",
+            "  pgbaton cluster event                              The last 20 events of all clusters",
             "  pgbaton cluster event orders --limit 50",
-            "  pgbaton cluster event --event failover_promote     who took over, and why (repmgr's names do, too)",
-            "  pgbaton cluster event --json                       with all facts, times in UTC"
+            "  pgbaton cluster event --event failover_promote     Promotions during failovers",
+            "  pgbaton cluster event --json                       All fields, with times in UTC"
         })
 public final class ClusterEventCommand implements Verb {
 
-    /// More than a terminal or a script wants in one go; older ones are in the history database.
+    /// More than a terminal or script needs at once. Older events can be queried in the history database.
     private static final int MOST = 10_000;
 
     private static final int USUAL = 20;
@@ -51,32 +51,32 @@ public final class ClusterEventCommand implements Verb {
     @Mixin
     private ClusterChoice cluster = new ClusterChoice();
 
-    @Option(names = "--node-id", paramLabel = "N", description = "events of this node only")
+    @Option(names = "--node-id", paramLabel = "N", description = "Show only events of the node with this ID")
     private @Nullable Integer nodeId;
 
-    @Option(names = "--node-name", paramLabel = "NAME", description = "events of the node of this name only")
+    @Option(names = "--node-name", paramLabel = "NAME", description = "Show only events of the node with this name")
     private @Nullable String nodeName;
 
-    @Option(names = "--event", paramLabel = "NAME", description = "events of this kind only; repmgr's name will do")
+    @Option(names = "--event", paramLabel = "NAME", description = "Show only events of this type (repmgr's event names are accepted)")
     private @Nullable String kind;
 
-    @Option(names = "--limit", paramLabel = "N", description = "how many at most (" + USUAL + ")")
+    @Option(names = "--limit", paramLabel = "N", description = "Maximum number of events (default: " + USUAL + ")")
     private @Nullable Integer limit;
 
-    @Option(names = "--all", description = "all of them, up to " + MOST)
+    @Option(names = "--all", description = "Show all events, up to " + MOST)
     private boolean all;
 
-    @Option(names = "--compact", description = "without details")
+    @Option(names = "--compact", description = "Omit the details column")
     private boolean compact;
 
     @ArgGroup
     private Form form = new Form();
 
     static final class Form {
-        @Option(names = "--csv", description = "node_id,name,event,t or f,local time: as repmgr writes it")
+        @Option(names = "--csv", description = "Print repmgr-compatible CSV: node ID, name, event, t or f, local time")
         boolean csv;
 
-        @Option(names = "--json", description = "the monitor service's records")
+        @Option(names = "--json", description = "Print the events as JSON")
         boolean json;
     }
 
@@ -92,12 +92,12 @@ public final class ClusterEventCommand implements Verb {
     @Override
     public ExitCode call() {
         if (limit != null && all) {
-            throw CommandFailed.badConfig("--limit " + limit + " and --all: give one of them");
+            throw CommandFailed.badConfig("--limit " + limit + " and --all cannot be used together");
         }
         int most = NumberRange.within("--limit", all ? MOST : Objects.requireNonNullElse(limit, USUAL), 1, MOST);
         MonitorClient monitor = session.monitor();
         Optional<ClusterId> meant = cluster.orFleet(session);
-        // Names of nodes are the fleet's, not the events'.
+        // Events carry only node IDs, so node names come from the cluster status.
         PartialList<ClusterStatus> answered = meant.map(monitor::only).orElseGet(monitor::fleet);
         List<ClusterStatus> fleet = answered.all();
         answered.odd().forEach(odd -> session.progress(odd.line()));
@@ -129,7 +129,7 @@ public final class ClusterEventCommand implements Verb {
         return nodeName == null ? Optional.empty() : Optional.of(nodeNamed(fleet, nodeName));
     }
 
-    /// Other clusters have a node of the same number.
+    /// Returns the only cluster with a node of the requested name. Node IDs alone are ambiguous across clusters.
     private Optional<ClusterId> onlyClusterWithNode(List<ClusterStatus> fleet) {
         List<ClusterId> found = fleet.stream()
                 .filter(cluster -> cluster.nodes().stream()
@@ -151,11 +151,11 @@ public final class ClusterEventCommand implements Verb {
         }
         throw CommandFailed.badConfig(
                 found.isEmpty()
-                        ? "no node is named \"" + name + "\": pgbaton cluster show lists the names"
-                        : "several nodes are named \"" + name + "\": say which cluster with --cluster");
+                        ? "no node is named \"" + name + "\": run pgbaton cluster show to list the nodes"
+                        : "several nodes are named \"" + name + "\": specify the cluster with --cluster");
     }
 
-    /// Kinds added by a later version pass through as they are.
+    /// Translates a repmgr event name. Unknown names pass through, because a later version may have added them.
     private static String wireName(String name) {
         return Arrays.stream(EventKind.values())
                 .filter(one -> one.repmgrName().equals(name))

@@ -29,24 +29,24 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/// `pgbaton cluster history`: how far the standbys were behind, from the monitoring history.
+/// `pgbaton cluster history`: charts the replication lag of a cluster's standbys.
 @Command(
         name = "history",
         description = {
-            "Shows how far the standbys of a cluster were behind over the last while, as a small chart: what they had "
-                    + "not received, and what they had received and not replayed, together."
+            "Charts the recent replication lag of a cluster's standbys. The lag is the sum of the WAL that a standby "
+                    + "had not received and the WAL that it had received but not replayed."
         },
         footer = {
             "",
             "Examples:",
-            "  pgbaton cluster history orders                       the last 15 minutes",
-            "  pgbaton cluster history orders --last 6h --node-id 2 one standby",
-            "  pgbaton cluster history orders --csv                 every sample, in UTC"
+            "  pgbaton cluster history orders                        The last 15 minutes",
+            "  pgbaton cluster history orders --last 6h --node-id 2  One standby",
+            "  pgbaton cluster history orders --csv                  Every sample, with times in UTC"
         })
 public final class ClusterHistoryCommand implements Verb {
 
     private static final int CHART = 60;
-    /// What stands beside the chart in a terminal.
+    /// Terminal width taken by the columns other than the chart.
     private static final int BESIDE = 70;
 
     private final Session session;
@@ -54,20 +54,20 @@ public final class ClusterHistoryCommand implements Verb {
     @Mixin
     private ClusterChoice cluster = new ClusterChoice();
 
-    @Option(names = "--node-id", paramLabel = "N", description = "only this standby")
+    @Option(names = "--node-id", paramLabel = "N", description = "Show only this standby")
     private @Nullable Integer node;
 
-    @Option(names = "--last", paramLabel = "LENGTH", description = "how far back: 90s, 30min, 6h, 2d (default: 15min)")
+    @Option(names = "--last", paramLabel = "LENGTH", description = "Period to show, such as 90s, 30min, 6h or 2d (default: 15min)")
     private String length = "15min";
 
     @ArgGroup
     private Form form = new Form();
 
     static final class Form {
-        @Option(names = "--csv", description = "time,standby,primary,bytes not received,bytes not replayed")
+        @Option(names = "--csv", description = "Print CSV: time, standby, primary, bytes not received, bytes not replayed")
         boolean csv;
 
-        @Option(names = "--json", description = "the monitor service's samples")
+        @Option(names = "--json", description = "Print the samples as JSON")
         boolean json;
     }
 
@@ -89,7 +89,7 @@ public final class ClusterHistoryCommand implements Verb {
         } else if (form.csv) {
             samples.forEach(sample -> out.println(csv(sample)));
         } else if (samples.isEmpty()) {
-            out.println("no samples of " + meant + " in the last " + length);
+            out.println("No samples of " + meant + " in the last " + length);
         } else {
             chart(LagHistory.of(samples), session.monitor().cluster(meant), begin, span)
                     .print(out, session.screen().terminal());
@@ -98,7 +98,7 @@ public final class ClusterHistoryCommand implements Verb {
     }
 
     private Table chart(List<LagHistory> standbys, ClusterStatus status, Instant begin, Duration span) {
-        Table table = new Table("Standby", "Now", "Most", "At", "The last " + length);
+        Table table = new Table("Standby", "Current", "Peak", "Peak at", "Last " + length);
         int width = session.screen().terminal().widthBeside(BESIDE, CHART);
         for (LagHistory standby : standbys) {
             HistorySample worst = standby.worst();
@@ -114,7 +114,7 @@ public final class ClusterHistoryCommand implements Verb {
         return table;
     }
 
-    /// The last sample of a long time is the worst of an hour that is over.
+    /// Reads the lag from the live status, because the last sample of a long period is the peak of a past hour.
     private static String now(ClusterStatus status, NodeId standby) {
         return standby.equals(status.primary())
                 ? "primary"

@@ -14,7 +14,7 @@ import java.util.Locale;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// `cluster show` as rows: repmgr's columns, and what it has no word for (cluster, term, lag, lease).
+/// Formats `cluster show`: repmgr's columns, plus cluster, term, lag and lease.
 final class ClusterRows {
 
     private ClusterRows() {}
@@ -60,7 +60,8 @@ final class ClusterRows {
         return table;
     }
 
-    /// repmgr's `node_id,availability,recovery`: 0 or -1, then 0 for a primary, 1 for a standby, -1 for unknown.
+    /// Returns repmgr's `node_id,availability,recovery`. Availability is 0 or -1. Recovery is 0 for a primary, 1
+    /// for a standby and -1 if unknown.
     static List<String> csv(ClusterStatus cluster) {
         return cluster.nodes().stream()
                 .map(node -> node.node() + (isAvailable(node) ? ",0," + recovery(node) : ",-1,-1"))
@@ -84,7 +85,7 @@ final class ClusterRows {
                 Objects.toString(node.reported().lease(), ""));
     }
 
-    /// repmgr's marks: `?` when the node says nothing, `!` when it runs and streams from nobody.
+    /// Uses repmgr's markers: `?` if the node is unreachable, and `!` if it is running but not streaming.
     private static String upstream(ClusterStatus cluster, NodeStatus node) {
         if (node.role() != Role.STANDBY) {
             return "";

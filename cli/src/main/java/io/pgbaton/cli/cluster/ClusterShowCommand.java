@@ -19,21 +19,21 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/// `pgbaton cluster show`: every node of a cluster, or of the fleet, and what is wrong with them.
+/// `pgbaton cluster show`: lists the nodes and issues of one cluster or of all clusters.
 @Command(
         name = "show",
         description = {
-            "Shows the nodes of one cluster or of the whole fleet, and lists what is not as it should be.",
-            "Status: * the running primary, blank a standby that runs, ! not as registered, ? no good answer, "
+            "Shows the nodes of one cluster or of all clusters, and lists any issues.",
+            "Status markers: * running primary, (blank) running standby, ! role differs from the registered role, ? unreachable or unknown, "
                     + "- failed."
         },
         footer = {
             "",
             "Examples:",
-            "  pgbaton cluster show                   the whole fleet",
-            "  pgbaton cluster show orders --compact  one cluster, without connection strings",
-            "  pgbaton cluster show orders --csv      node_id,availability,recovery as repmgr writes them",
-            "  pgbaton cluster show --json            the same facts for programs"
+            "  pgbaton cluster show                   All clusters",
+            "  pgbaton cluster show orders --compact  One cluster, without connection strings",
+            "  pgbaton cluster show orders --csv      node_id,availability,recovery, as in repmgr",
+            "  pgbaton cluster show --json            Machine-readable output"
         })
 public final class ClusterShowCommand implements Verb {
 
@@ -42,23 +42,23 @@ public final class ClusterShowCommand implements Verb {
     @Parameters(
             arity = "0..1",
             paramLabel = "CLUSTER",
-            description = "the cluster; without it that of the configuration file, without that the fleet")
+            description = "Cluster name (default: from the configuration file, otherwise all clusters)")
     private @Nullable String cluster;
 
-    @Option(names = "--all", description = "the whole fleet, whatever the configuration file says")
+    @Option(names = "--all", description = "Show all clusters, even if the configuration file names one")
     private boolean all;
 
-    @Option(names = "--compact", description = "shorter headings, no connection strings")
+    @Option(names = "--compact", description = "Use short headings and omit connection strings")
     private boolean compact;
 
     @ArgGroup
     private Form form = new Form();
 
     static final class Form {
-        @Option(names = "--csv", description = "node_id,availability,recovery; for the fleet the cluster first")
+        @Option(names = "--csv", description = "Print node_id,availability,recovery, prefixed with the cluster name if all clusters are shown")
         boolean csv;
 
-        @Option(names = "--json", description = "the monitor service's records")
+        @Option(names = "--json", description = "Print the status as JSON")
         boolean json;
     }
 
@@ -83,7 +83,7 @@ public final class ClusterShowCommand implements Verb {
     private Optional<ClusterId> chosen() {
         if (all) {
             if (cluster != null) {
-                throw CommandFailed.badConfig(cluster + " and --all: give one of them");
+                throw CommandFailed.badConfig(cluster + " and --all cannot be used together");
             }
             return Optional.empty();
         }

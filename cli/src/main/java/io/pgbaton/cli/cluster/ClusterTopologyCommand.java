@@ -13,18 +13,18 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/// `pgbaton cluster topology`: who streams from whom, as a tree.
+/// `pgbaton cluster topology`: shows the replication tree.
 @Command(
         name = "topology",
         description = {
-            "Shows who streams from whom, as a tree: the primary first, each standby below the node it streams from.",
-            "Marks as in `cluster show`: * the running primary, ! not as registered, ? no good answer, - failed."
+            "Shows the replication topology as a tree, with the primary first and each standby below its upstream node.",
+            "Status markers: * running primary, ! role differs from the registered role, ? unreachable or unknown, - failed."
         },
         footer = {
             "",
             "Examples:",
-            "  pgbaton cluster topology orders         one cluster",
-            "  pgbaton cluster topology orders --json  the same tree for programs"
+            "  pgbaton cluster topology orders",
+            "  pgbaton cluster topology orders --json"
         })
 public final class ClusterTopologyCommand implements Verb {
 
@@ -33,7 +33,7 @@ public final class ClusterTopologyCommand implements Verb {
     @Mixin
     private ClusterChoice cluster = new ClusterChoice();
 
-    @Option(names = "--json", description = "the tree as JSON: cluster, then roots with their standbys")
+    @Option(names = "--json", description = "Print the tree as JSON: the cluster, then the root nodes with their standbys")
     private boolean json;
 
     public ClusterTopologyCommand(Session session) {

@@ -16,12 +16,12 @@ import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/// `pgbaton cluster watch`: the topology, the issues and the last events, live.
+/// `pgbaton cluster watch`: continuously shows the topology, issues and recent events.
 @Command(
         name = "watch",
         description = {
-            "Shows a cluster live, until Ctrl-C: who streams from whom, what is not as it should be, the last events.",
-            "While the monitor service does not answer, that is said above the last picture."
+            "Continuously shows the topology, issues and recent events of a cluster. Press Ctrl-C to stop.",
+            "If the monitor service is unavailable, an error appears above the last known state."
         },
         footer = {
             "",

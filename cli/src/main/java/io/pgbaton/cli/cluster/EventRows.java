@@ -10,7 +10,7 @@ import io.pgbaton.contracts.id.NodeId;
 import java.util.ArrayList;
 import java.util.List;
 
-/// `cluster event` as rows: repmgr's columns, with the cluster before them.
+/// Formats `cluster event`: the cluster name, followed by repmgr's columns.
 final class EventRows {
 
     private final List<ClusterStatus> fleet;
@@ -41,7 +41,7 @@ final class EventRows {
         return table;
     }
 
-    /// repmgr's CSV: no details.
+    /// Returns a line in repmgr's CSV format, which has no details column.
     String csv(ClusterEvent event) {
         return Csv.line(nodeOf(event), nameOf(event), event.subject().kind(), ok(event), times.bare(event.at()));
     }

@@ -13,10 +13,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 
-/// How far one standby was behind over a period: bytes it had not received or not replayed.
+/// The lag of one standby over a period, in bytes not yet received or replayed.
 record LagHistory(NodeId standby, List<HistorySample> samples) {
 
-    /// By the standby's id; the samples of each in the order of time.
+    /// Groups samples by standby ID, each group in chronological order.
     static List<LagHistory> of(List<HistorySample> samples) {
         Map<NodeId, List<HistorySample>> byStandby = new TreeMap<>();
         samples.stream()
@@ -34,15 +34,15 @@ record LagHistory(NodeId standby, List<HistorySample> samples) {
                 + Objects.requireNonNullElse(sample.applyLag(), 0L);
     }
 
-    /// When it was furthest behind; the last time, when there are several.
+    /// Returns the sample with the largest lag. The latest one wins a tie.
     HistorySample worst() {
         return samples.stream()
                 .max(Comparator.comparing(LagHistory::behind).thenComparing(HistorySample::at))
                 .orElseThrow();
     }
 
-    /// The period in `count` parts, each with the furthest it was behind in it; [Sparkline#UNKNOWN] where nothing was
-    /// sampled.
+    /// Splits the period into `count` buckets and returns the peak lag of each, or [Sparkline#UNKNOWN] for a bucket
+    /// without samples.
     long[] parts(Instant begin, Duration length, int count) {
         long[] parts = new long[count];
         Arrays.fill(parts, Sparkline.UNKNOWN);

@@ -7,7 +7,7 @@ import io.pgbaton.contracts.fleet.Topology;
 import java.io.PrintWriter;
 import java.util.Locale;
 
-/// A topology as a person reads it.
+/// Prints a replication topology as a text tree.
 record TopologyText(PrintWriter out, Terminal terminal) {
 
     void print(ClusterStatus status) {
@@ -16,7 +16,7 @@ record TopologyText(PrintWriter out, Terminal terminal) {
         Topology.of(status).roots().forEach(root -> print(root, "", ""));
     }
 
-    /// `here` stands before this node, `below` before all that hangs from it.
+    /// Prints a node after `prefix`, and its downstream nodes after `childPrefix`.
     private void print(Topology.Branch branch, String here, String below) {
         NodeStatus node = branch.node();
         out.println(terminal.line(ClusterRows.colour(node), here + words(node)));

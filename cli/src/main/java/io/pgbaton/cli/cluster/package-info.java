@@ -1,4 +1,4 @@
-/// `pgbaton cluster ...`: a cluster, or the fleet, as a whole.
+/// Commands that show the state, events and history of one cluster or of the whole fleet.
 @NullMarked
 package io.pgbaton.cli.cluster;
 

@@ -6,14 +6,13 @@ import picocli.AutoComplete;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
-/// `pgbaton completion bash`: the script is the result.
+/// `pgbaton completion bash`: prints a bash completion script.
 @Command(
         name = "bash",
-        description = "Writes a script that completes pgbaton's commands and options in bash.",
+        description = "Prints a bash completion script for pgbaton.",
         footer = {"", "Example:", "  pgbaton completion bash > /etc/bash_completion.d/pgbaton"})
 public final class BashCompletionCommand extends Completion {
 
-    /// `grammar` makes all of it.
     public BashCompletionCommand(Session session, Supplier<CommandLine> grammar) {
         super(session, grammar);
     }

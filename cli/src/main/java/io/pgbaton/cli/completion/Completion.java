@@ -7,13 +7,13 @@ import java.util.List;
 import java.util.function.Supplier;
 import picocli.CommandLine;
 
-/// `pgbaton completion SHELL`: the script is the result.
+/// Base class of the `pgbaton completion SHELL` commands.
 abstract class Completion implements Verb {
 
     private final Session session;
     private final Supplier<CommandLine> grammar;
 
-    /// `grammar` makes all of it.
+    /// The supplier builds the full command tree.
     Completion(Session session, Supplier<CommandLine> grammar) {
         this.session = session;
         this.grammar = grammar;

@@ -5,14 +5,13 @@ import java.util.function.Supplier;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
-/// `pgbaton completion fish`: the script is the result.
+/// `pgbaton completion fish`: prints a fish completion script.
 @Command(
         name = "fish",
-        description = "Writes a script that completes pgbaton's commands and options in fish.",
+        description = "Prints a fish completion script for pgbaton.",
         footer = {"", "Example:", "  pgbaton completion fish > ~/.config/fish/completions/pgbaton.fish"})
 public final class FishCompletionCommand extends Completion {
 
-    /// `grammar` makes all of it.
     public FishCompletionCommand(Session session, Supplier<CommandLine> grammar) {
         super(session, grammar);
     }

@@ -6,7 +6,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-/// fish's `complete` lines: objects first, then an object's verbs, then a verb's options.
+/// Generates fish `complete` commands for objects, their verbs, and each verb's options.
 final class FishScript {
 
     private final List<String> lines = new ArrayList<>(List.of("complete -c pgbaton -f"));

@@ -6,10 +6,10 @@ import picocli.AutoComplete;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
-/// `pgbaton completion zsh`: the script is the result.
+/// `pgbaton completion zsh`: prints a zsh completion script.
 @Command(
         name = "zsh",
-        description = "Writes a script that completes pgbaton's commands and options in zsh.",
+        description = "Prints a zsh completion script for pgbaton.",
         footer = {
             "",
             "Example:",
@@ -17,14 +17,13 @@ import picocli.CommandLine.Command;
         })
 public final class ZshCompletionCommand extends Completion {
 
-    /// `grammar` makes all of it.
     public ZshCompletionCommand(Session session, Supplier<CommandLine> grammar) {
         super(session, grammar);
     }
 
     @Override
     String script(CommandLine whole) {
-        // zsh understands bash's way, once it is told to
+        // With bashcompinit, zsh can use the bash script.
         return "autoload -U +X compinit && compinit\nautoload -U +X bashcompinit && bashcompinit\n"
                 + AutoComplete.bash("pgbaton", whole);
     }

@@ -1,4 +1,4 @@
-/// Scripts that let shells complete the command line.
+/// Generates shell completion scripts.
 @NullMarked
 package io.pgbaton.cli.completion;
 

@@ -14,7 +14,7 @@ import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import javax.net.ssl.HttpsURLConnection;
 
-/// What an agent on this host answers, by the status of its health pages alone: that it tells everybody.
+/// Probes the local agent through the status codes of its health endpoints, which need no authentication.
 public final class AgentHealthProbe {
 
     private static final int NOBODY = -1;
@@ -29,7 +29,8 @@ public final class AgentHealthProbe {
         this.tls = tls;
     }
 
-    /// That of `conf`, which speaks TLS when it has credentials: whoever asks has to be able to read them.
+    /// Creates a probe for the agent of `conf`. If that agent has credentials, it uses TLS and the caller must be
+    /// able to read them.
     public static AgentHealthProbe of(AgentConf conf) {
         return new AgentHealthProbe(
                 AgentService.of(conf).address(),
@@ -40,7 +41,7 @@ public final class AgentHealthProbe {
         return address;
     }
 
-    /// Also one that is stuck is there.
+    /// Whether anything is listening, even a hung agent.
     public boolean isThere() {
         return status("/liveness") != NOBODY;
     }
@@ -49,12 +50,12 @@ public final class AgentHealthProbe {
         return status("/liveness") == HttpURLConnection.HTTP_OK;
     }
 
-    /// Whether its server may accept writes.
+    /// Whether the agent's server may accept writes.
     boolean isPrimary() {
         return status("/primary") == HttpURLConnection.HTTP_OK;
     }
 
-    /// Whether it came to be before `deadline`, of the monotonic clock.
+    /// Returns whether the condition became true before `deadline`, a `System.nanoTime()` value.
     static boolean await(BooleanSupplier wanted, long deadline) {
         while (!wanted.getAsBoolean()) {
             if (System.nanoTime() > deadline || !slept()) {
@@ -91,8 +92,8 @@ public final class AgentHealthProbe {
         } catch (ConnectException | NoRouteToHostException | UnknownHostException e) {
             return NOBODY;
         } catch (IOException e) {
-            // it took the connection, or its host is stuck: somebody is there, if only one who speaks no HTTP or has
-            // another fleet's certificate
+            // The connection was accepted or the host is hung. Something is listening, even if it does not use
+            // HTTP or has a certificate from another fleet.
             return HttpURLConnection.HTTP_UNAVAILABLE;
         }
     }

@@ -6,7 +6,7 @@ import io.pgbaton.cli.session.AgentConf;
 import io.pgbaton.contracts.id.NodeId;
 import java.nio.file.Path;
 
-/// How the agent of one agent.conf is started and stopped, and where it answers.
+/// The start command, stop command and HTTP address of the agent that an agent.conf configures.
 record AgentService(String name, String startCommand, String stopCommand, String address) {
 
     private static final String USUAL = "agent";
@@ -16,7 +16,7 @@ record AgentService(String name, String startCommand, String stopCommand, String
         String listen = conf.setting("http_listen").orElse("127.0.0.1:8008");
         int colon = listen.lastIndexOf(':');
         if (colon < 1) {
-            throw CommandFailed.badConfig(conf.file() + ": http_listen \"" + listen + "\": address:port is expected");
+            throw CommandFailed.badConfig(conf.file() + ": http_listen \"" + listen + "\" is invalid: expected address:port");
         }
         return new AgentService(
                 "the agent" + conf.node().map(AgentService::named).orElse("") + " on this host",
@@ -31,14 +31,15 @@ record AgentService(String name, String startCommand, String stopCommand, String
         return " of node " + node;
     }
 
-    /// One file a host is `pgbaton-agent`; of several each has an instance of `pgbaton-agent@`, named after its file.
+    /// Returns the systemd unit: `pgbaton-agent`, or on a host with several agents, the `pgbaton-agent@` instance
+    /// named after the file.
     private static String unit(Path file) {
         String name = String.valueOf(file.getFileName()).replaceFirst("\\.conf$", "");
         boolean isInstance = file.toAbsolutePath().startsWith("/etc/pgbaton") && !name.equals(USUAL);
         return isInstance ? "pgbaton-agent@" + name : "pgbaton-agent";
     }
 
-    /// Who listens everywhere listens here, too.
+    /// Maps a wildcard listen address to loopback.
     private static String reachable(String host) {
         return switch (host) {
             case "0.0.0.0", "*" -> "127.0.0.1";

@@ -10,10 +10,10 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/// What starting and stopping have in common.
+/// Options shared by `daemon start` and `daemon stop`.
 final class DaemonOptions {
 
-    @Option(names = "--dry-run", description = "check and say what would be run; change nothing")
+    @Option(names = "--dry-run", description = "Check the prerequisites and print the command without running it")
     private boolean dryRun;
 
     @Option(
@@ -22,15 +22,15 @@ final class DaemonOptions {
             arity = "0..1",
             fallbackValue = WaitSeconds.AS_USUAL,
             converter = WaitSeconds.class,
-            description = "how long it may take (to start: 15, to stop: 90)")
+            description = "Maximum time to wait (default: 15 to start, 90 to stop)")
     private @Nullable Integer waitSeconds;
 
     @Option(
             names = {"-W", "--no-wait"},
-            description = "end when the service manager's command has ended")
+            description = "Return as soon as the service manager's command exits")
     private boolean noWait;
 
-    @Option(names = "--json", description = "for programs")
+    @Option(names = "--json", description = "Print the result as JSON")
     private boolean json;
 
     record Ended(String agent, String command, boolean dryRun, long millis) {}
@@ -48,12 +48,12 @@ final class DaemonOptions {
             return usual;
         }
         if (noWait) {
-            throw CommandFailed.badConfig("--wait " + waitSeconds + " and --no-wait: give one of them");
+            throw CommandFailed.badConfig("--wait " + waitSeconds + " and --no-wait cannot be used together");
         }
         return Duration.ofSeconds(NumberRange.within("--wait", waitSeconds, 1, Integer.MAX_VALUE));
     }
 
-    /// The result: `agent` is what it is now.
+    /// Prints the result. `agent` is the agent's resulting state.
     void conclude(Session session, String agent, AgentService service, String command, Duration took) {
         if (json) {
             session.screen().out().println(JsonText.of(new Ended(agent, command, dryRun, took.toMillis())));

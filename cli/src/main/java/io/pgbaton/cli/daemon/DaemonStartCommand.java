@@ -9,13 +9,13 @@ import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/// `pgbaton daemon start`.
+/// `pgbaton daemon start`: starts the local agent.
 @Command(
         name = "start",
         description = {
-            "Starts the agent of this host by its service manager, and waits until it answers: by "
-                    + "agent_service_start_command of agent.conf, else systemctl start pgbaton-agent.",
-            "The agent starts its server."
+            "Starts the agent on this host and waits until it responds. Runs "
+                    + "agent_service_start_command from agent.conf (default: systemctl start pgbaton-agent).",
+            "The agent then starts PostgreSQL."
         },
         footer = {
             "",
@@ -47,7 +47,7 @@ public final class DaemonStartCommand implements Verb {
         Duration patience = options.patience(Duration.ofSeconds(15));
         long begin = System.nanoTime();
         if (pages.isThere()) {
-            throw service.failed(service.name() + " runs already: it answers at " + service.address());
+            throw service.failed(service.name() + " is already running at " + service.address());
         }
         if (options.isDryRun()) {
             options.conclude(session, "stopped", service, service.startCommand(), Duration.ZERO);
@@ -55,8 +55,8 @@ public final class DaemonStartCommand implements Verb {
         }
         new ShellCommand(service.startCommand()).run(patience);
         if (options.isToWait() && !AgentHealthProbe.await(pages::isAlive, begin + patience.toNanos())) {
-            throw service.failed(service.name() + " does not answer at " + service.address() + " after "
-                    + patience.toSeconds() + " s: its log says why (journalctl -u pgbaton-agent, or log_file)");
+            throw service.failed(service.name() + " did not respond at " + service.address() + " within "
+                    + patience.toSeconds() + " s: check the agent's log (journalctl -u pgbaton-agent, or log_file)");
         }
         Duration took = Duration.ofNanos(System.nanoTime() - begin);
         options.conclude(session, options.isToWait() ? "running" : "starting", service, service.startCommand(), took);
