@@ -23,8 +23,8 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Makes answers that nobody asked for, a few each second for the first two minutes. Whoever looks first after a
-/// start would otherwise wait for most of a second while Java translates what makes them.
+/// Warms up the JIT compiler by building a few API responses per second for the first two minutes. Without it, the
+/// first request after startup takes almost a second.
 @ApplicationScoped
 class AnswerWarmup {
 
@@ -63,9 +63,9 @@ class AnswerWarmup {
                 answer();
             }
         } catch (History.Unavailable e) {
-            LOG.debug("no series was read ahead: {}", e.getMessage()); // HistoryDatabase says it
+            LOG.debug("Failed to warm up the series query: {}", e.getMessage()); // HistoryDatabase logs the outage
         } catch (RuntimeException e) {
-            LOG.warn("no answers were made ahead, and the first ones will be slow", e);
+            LOG.warn("Failed to warm up the REST API; the first requests will be slow", e);
             thread.shutdown();
         }
     }

@@ -23,7 +23,7 @@ import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
-/// Who was allowed or refused what, as it is stored: whoever reads it all can check that nothing is missing.
+/// Serves the audit log exactly as stored, so that a client can verify the hash chain.
 @Path("/api/v1/audit")
 @Produces(MediaType.APPLICATION_JSON)
 @Tag(name = "History")
@@ -42,17 +42,17 @@ public class AuditResource {
     @GET
     @Operation(
             operationId = "listAudit",
-            summary = "The audit, newest first; after a position, oldest first",
+            summary = "List audit log entries",
             description =
-                    "For admins of all clusters. Each hash is SHA-256 of the one before, a line feed and the event's"
-                            + " text.")
+                    "Requires the admin role on all clusters. Entries are sorted newest first, or oldest first if `after` is"
+                    + " set. Each hash is the SHA-256 of the previous hash, a line feed and the event text.")
     @APIResponse(
             responseCode = "200",
             description = "Entries",
             content = @Content(schema = @Schema(type = SchemaType.ARRAY, implementation = AuditEntry.class)))
     public Response entries(
-            @Parameter(description = "0 for the first ones") @QueryParam("after") @Nullable String after,
-            @Parameter(description = "1 to 5000") @QueryParam("limit") @Nullable String limit,
+            @Parameter(description = "Return entries after this position; 0 starts at the beginning") @QueryParam("after") @Nullable String after,
+            @Parameter(description = "Maximum number of entries: 1 to 5000") @QueryParam("limit") @Nullable String limit,
             @Context HttpHeaders headers) {
         try {
             return JsonAnswer.of(history.audit(

@@ -22,8 +22,8 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.parameters.RequestBody;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
-/// The one thing that this service changes when asked: old samples go. Only JSON is taken, which no page of
-/// another site can send.
+/// Deletes old history samples on request. This is the only data that a client can change in the monitor. The
+/// endpoint accepts only JSON, which a cross-site form cannot send.
 @Path("/api/v1/history/cleanup")
 @Produces(MediaType.APPLICATION_JSON)
 @Tag(name = "History")
@@ -47,8 +47,8 @@ public class CleanupResource {
     @Consumes(MediaType.APPLICATION_JSON)
     @Operation(
             operationId = "cleanUpHistory",
-            summary = "Delete samples of a cluster that are older than some days",
-            description = "Works for a few seconds at most: ask again while complete is false. With dryRun it counts.")
+            summary = "Delete a cluster's samples that are older than a number of days",
+            description = "Runs for a few seconds at most. Repeat the request while `complete` is false. With `dryRun`, the samples are only counted.")
     public HistoryCleanup.Done cleanUp(
             @RequestBody(content = @Content(schema = @Schema(implementation = HistoryCleanup.class))) byte[] body) {
         HistoryCleanup wanted = parse(body);
@@ -63,7 +63,7 @@ public class CleanupResource {
         }
     }
 
-    /// Who logged in stands before what he calls himself.
+    /// Prefixes the name given in the request with the authenticated user's name.
     private HistoryCleanup signed(HistoryCleanup wanted) {
         return new HistoryCleanup(
                 wanted.cluster(),
@@ -80,12 +80,12 @@ public class CleanupResource {
                         instanceof JsonCodec.Known<HistoryCleanup>(HistoryCleanup wanted))
                 || wanted.cluster() == null
                 || wanted.asked() == null) {
-            throw Refusal.badRequest("the body is no cleanup:"
+            throw Refusal.badRequest("invalid cleanup request; expected a body such as"
                     + " {\"cluster\":\"…\",\"keepDays\":30,\"asked\":{\"by\":\"…\",\"dryRun\":true}}");
         }
         String by = wanted.asked().by();
         if (by == null || by.isBlank() || by.length() > LONGEST_NAME) {
-            throw Refusal.badRequest("\"by\" says who asks: 1 to " + LONGEST_NAME + " characters");
+            throw Refusal.badRequest("\"by\" must name the requester in 1 to " + LONGEST_NAME + " characters");
         }
         if (wanted.keepDays() < 0 || wanted.keepDays() > MOST_DAYS) {
             throw Refusal.badRequest("keepDays " + wanted.keepDays() + " is out of range: 0 to " + MOST_DAYS);

@@ -13,19 +13,19 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// Which clusters are listed, and in which order. What is empty does not matter.
+/// The filter and sort order of a cluster listing. An empty criterion matches every cluster.
 ///
-/// @param text part of a cluster's name, its primary's, or one of its labels, in lower case
+/// @param text a lower-case substring of the cluster name, the primary's name or a label
 record ClusterSearch(
         String text, Map<String, String> labels, Optional<String> location, Set<Health> health, Order order) {
 
-    /// What needs a look comes first.
+    /// Sort orders. Each puts the clusters that most need attention first.
     enum Order {
         NAME(_ -> 0),
         LAG(summary -> -summary.lagBytes()),
         SCORE(ClusterSummary::score);
 
-        @SuppressWarnings("ImmutableEnumChecker") // reads its argument only
+        @SuppressWarnings("ImmutableEnumChecker") // the function is stateless
         private final ToLongFunction<ClusterSummary> rank;
 
         Order(ToLongFunction<ClusterSummary> rank) {
@@ -35,13 +35,14 @@ record ClusterSearch(
 
     private static final Pattern CURSOR = Pattern.compile("(-?\\d{1,18})\\.([a-z0-9][a-z0-9_-]{0,62})");
 
-    /// The place of a cluster in the order: one that moves in it meanwhile may be shown twice or not at all.
+    /// A cluster's position in the sort order. A cluster whose rank changes between two pages may be listed twice
+    /// or skipped.
     record Place(long rank, String name) {
 
         private static final Comparator<Place> ORDER =
                 Comparator.comparingLong(Place::rank).thenComparing(Place::name);
 
-        /// Empty for what is none.
+        /// Returns empty if the cursor is malformed.
         static Optional<Place> parse(String cursor) {
             Matcher parts = CURSOR.matcher(cursor);
             return parts.matches()
@@ -58,12 +59,12 @@ record ClusterSearch(
         return new Place(order.rank.applyAsLong(summary), summary.cluster().name());
     }
 
-    /// `limit` at most, those behind `after` in the order; `all` stand in that of their names.
+    /// Returns up to `limit` matching clusters that follow `after`. `all` must be sorted by name.
     List<ClusterSummary> find(Stream<ClusterSummary> all, Optional<Place> after, int limit) {
         Stream<ClusterSummary> found = all.filter(
                         summary -> after.isEmpty() || Place.ORDER.compare(placeOf(summary), after.get()) > 0)
                 .filter(this::matches);
-        // equals keep their order
+        // The sort is stable, so ties stay in name order.
         return (order == Order.NAME ? found : found.sorted(Comparator.comparingLong(order.rank)))
                 .limit(limit)
                 .toList();

@@ -34,7 +34,7 @@ import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
-/// The clusters as they stand, from memory.
+/// Serves the current status of clusters from memory.
 @Path("/api/v1/clusters")
 @Produces(MediaType.APPLICATION_JSON)
 @Tag(name = "Fleet")
@@ -57,30 +57,30 @@ public class ClustersResource {
     @GET
     @Operation(
             operationId = "listClusters",
-            summary = "Clusters as they stand",
-            description = "Those that you may see, sorted by name, by lag (the largest first) or by readiness (the"
-                    + " lowest score first). The header Link leads to the next page.")
+            summary = "List clusters with their current status",
+            description = "Returns the clusters that the caller may view, sorted by name, by lag (highest first) or by readiness"
+                    + " score (lowest first). The Link header points to the next page.")
     @APIResponse(
             responseCode = "200",
             description = "A page of clusters",
             content = @Content(schema = @Schema(type = SchemaType.ARRAY, implementation = ClusterStatus.class)))
     public Response all(
-            @Parameter(description = "part of a cluster's name, of its primary's, or of a label such as team=pay")
+            @Parameter(description = "Substring of the cluster name, the primary's name or a label such as team=pay")
                     @QueryParam("q")
                     @Nullable
                     String text,
-            @Parameter(description = "only those with these labels: team=payments,tier=1")
+            @Parameter(description = "Filter by labels, for example team=payments,tier=1")
                     @QueryParam("label")
                     @Nullable
                     String label,
-            @Parameter(description = "only those with a node there") @QueryParam("location") @Nullable String location,
-            @Parameter(description = "only these, with commas between them: ok, degraded, failing_over, down, halted")
+            @Parameter(description = "Return only clusters with a node in this location") @QueryParam("location") @Nullable String location,
+            @Parameter(description = "Filter by health (comma-separated): ok, degraded, failing_over, down, halted")
                     @QueryParam("health")
                     @Nullable
                     String health,
-            @Parameter(description = "name, lag or score") @QueryParam("sort") @Nullable String sort,
-            @Parameter(description = "1 to 1000, default 100") @QueryParam("limit") @Nullable String limit,
-            @Parameter(description = "as the header Link has it") @QueryParam("after") @Nullable String after,
+            @Parameter(description = "Sort order: name, lag or score") @QueryParam("sort") @Nullable String sort,
+            @Parameter(description = "Page size: 1 to 1000, default 100") @QueryParam("limit") @Nullable String limit,
+            @Parameter(description = "Pagination cursor from the Link header") @QueryParam("after") @Nullable String after,
             @Context UriInfo asked,
             @Context HttpHeaders headers) {
         ClusterSearch search = new ClusterSearch(
@@ -105,7 +105,7 @@ public class ClustersResource {
 
     @GET
     @Path("{cluster}")
-    @Operation(operationId = "getCluster", summary = "One cluster as it stands")
+    @Operation(operationId = "getCluster", summary = "Get the current status of a cluster")
     @APIResponse(
             responseCode = "200",
             description = "The cluster",
@@ -119,12 +119,12 @@ public class ClustersResource {
     @Path("{cluster}/readiness")
     @Operation(
             operationId = "getReadiness",
-            summary = "Whether it could fail over right now, how fast, and with what loss",
-            description = "For the loss of the primary's whole host. Without expectedMillis nobody would take over by"
-                    + " himself, and the reasons say why.")
+            summary = "Get failover readiness, expected downtime and expected data loss",
+            description = "Assumes the loss of the primary's host. If `expectedMillis` is absent, no automatic failover would"
+                    + " happen, and `reasons` explains why.")
     @APIResponse(
             responseCode = "200",
-            description = "Its readiness",
+            description = "The cluster's failover readiness",
             content = @Content(schema = @Schema(implementation = ClusterReadiness.class)))
     public Response readiness(@PathParam("cluster") String cluster, @Context HttpHeaders headers) {
         return JsonAnswer.of(ClusterReadiness.of(KnownClusters.now(fleet, QueryParameters.cluster(cluster)), pace))

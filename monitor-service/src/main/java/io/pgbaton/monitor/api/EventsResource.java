@@ -35,8 +35,8 @@ import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
-/// What happened: the newest from memory, the rest from the history. With the history's database down the
-/// newest are still answered.
+/// Serves events by merging the recent ones in memory with the history database. Recent events remain available
+/// while the database is down.
 @Path("/api/v1/events")
 @Produces(MediaType.APPLICATION_JSON)
 @Tag(name = "History")
@@ -56,32 +56,37 @@ public class EventsResource {
     @GET
     @Operation(
             operationId = "listEvents",
-            summary = "Events, newest first",
-            description = "The header Link leads to those before: none is left out or comes twice, whatever happens"
-                    + " meanwhile. A Warning header says so when the history database does not answer and only the"
-                    + " newest events, which are kept in memory, were searched.")
+            summary = "List events, newest first",
+            description = "The Link header points to older events. Paging never skips or repeats an event, even while new events"
+                    + " arrive. If the history database is unavailable, only the recent events in memory are searched and"
+                    + " the response has a Warning header.")
     @APIResponse(
             responseCode = "200",
             description = "A page of events",
             content = @Content(schema = @Schema(type = SchemaType.ARRAY, implementation = ClusterEvent.class)))
     public Response events(
-            @Parameter(description = "only this cluster") @QueryParam("cluster") @Nullable String cluster,
-            @Parameter(description = "only this node's id") @QueryParam("node") @Nullable String node,
-            @Parameter(description = "only this kind, by our name or repmgr's") @QueryParam("event") @Nullable
+            @Parameter(description = "Filter by cluster name") @QueryParam("cluster") @Nullable String cluster,
+            @Parameter(description = "Filter by node ID") @QueryParam("node") @Nullable String node,
+            @Parameter(description = "Filter by event type, using the pgbaton or repmgr name") @QueryParam("event") @Nullable
                     String event,
-            @Parameter(description = "only this or worse: info, notice, warning, error, critical")
+            @Parameter(description = "Minimum severity: info, notice, warning, error or critical")
                     @QueryParam("severity")
                     @Nullable
                     String severity,
-            @Parameter(description = "only those with these labels: team=payments,tier=1")
+            @Parameter(description = "Filter by labels, for example team=payments,tier=1")
                     @QueryParam("label")
                     @Nullable
                     String label,
-            @Parameter(description = "only from then on, by the broker's clock") @QueryParam("from") @Nullable
+            @Parameter(description = "Start time (inclusive), by the Kafka broker's clock") @QueryParam("from") @Nullable
                     String from,
-            @Parameter(description = "only before that") @QueryParam("to") @Nullable String to,
-            @Parameter(description = "1 to 10000, default 20") @QueryParam("limit") @Nullable String limit,
-            @Parameter(description = "as the header Link has it") @QueryParam("before") @Nullable String before,
+            @Parameter(description = "End time (exclusive)") @QueryParam("to") @Nullable String to,
+            @Parameter(description = "Page size: 1 to 10000, default 20") @QueryParam("limit") @Nullable String limit,
+            @Parameter(description = "Pagination cursor from the Link header") @QueryParam("before") @Nullable
+                    String before,
+            @Parameter(description = "Whether to include audit events: true (default) or false")
+                    @QueryParam("audit")
+                    @Nullable
+                    String audit,
             @Context UriInfo asked,
             @Context HttpHeaders headers) {
         Optional<ClusterId> wanted = QueryParameters.optionalCluster(cluster);
@@ -95,7 +100,8 @@ public class EventsResource {
                 fleet.bounds(),
                 QueryParameters.labels(label),
                 QueryParameters.severity(severity),
-                window(from, to, before));
+                window(from, to, before),
+                QueryParameters.flag("audit", audit, true));
         List<ClusterEvent> newest = fleet.events(filter);
         try {
             return page(merge(newest, history.events(filter), filter.limit()), most, asked, headers);
@@ -126,8 +132,8 @@ public class EventsResource {
         return JsonAnswer.of(shown).to(headers, next);
     }
 
-    /// An event is in memory a moment before it is in the history, which has the last word on their order. What
-    /// is older than a full page of the history is on the next one.
+    /// Merges events from memory and from the history database, which decides their order. An event reaches memory
+    /// shortly before it is stored. Events older than a full page of stored events belong to the next page.
     static List<ClusterEvent> merge(List<ClusterEvent> newest, List<ClusterEvent> stored, int limit) {
         Instant oldest = stored.size() < limit ? Instant.MIN : stored.getLast().order();
         Set<String> known = stored.stream().map(ClusterEvent::id).collect(Collectors.toSet());

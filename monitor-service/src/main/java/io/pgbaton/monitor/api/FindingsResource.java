@@ -39,7 +39,7 @@ import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
-/// What is wrong, or will be, and has lasted: as told by `finding_opened`.
+/// Serves the open findings.
 @Path("/api/v1/findings")
 @Produces(MediaType.APPLICATION_JSON)
 @Tag(name = "Fleet")
@@ -59,7 +59,8 @@ public class FindingsResource {
         this.watch = watch;
     }
 
-    /// `finding` is its name in docs/findings.md; `thing` is the slot, setting or volume that it is about.
+    /// An open finding. `finding` is its name in docs/reference/findings.md, and `thing` is the affected slot,
+    /// setting or volume.
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
     public record Open(
             String id,
@@ -87,25 +88,25 @@ public class FindingsResource {
     @GET
     @Operation(
             operationId = "listFindings",
-            summary = "Findings that are open, the oldest first",
-            description = "From memory. The header Link leads to the next page. A Warning header says so when nobody"
-                    + " looks at the moment, since Kafka or the history database is away.")
+            summary = "List open findings, oldest first",
+            description = "Served from memory. The Link header points to the next page. A Warning header indicates that the"
+                    + " findings may be stale because Kafka or the history database is unavailable.")
     @APIResponse(
             responseCode = "200",
             description = "A page of findings",
             content = @Content(schema = @Schema(type = SchemaType.ARRAY, implementation = Open.class)))
     public Response open(
-            @Parameter(description = "only this cluster") @QueryParam("cluster") @Nullable String cluster,
-            @Parameter(description = "only this or worse: info, notice, warning, error, critical")
+            @Parameter(description = "Filter by cluster name") @QueryParam("cluster") @Nullable String cluster,
+            @Parameter(description = "Minimum severity: info, notice, warning, error or critical")
                     @QueryParam("severity")
                     @Nullable
                     String severity,
-            @Parameter(description = "only of clusters with these labels: team=payments,tier=1")
+            @Parameter(description = "Filter by cluster labels, for example team=payments,tier=1")
                     @QueryParam("label")
                     @Nullable
                     String label,
-            @Parameter(description = "1 to 10000, default 1000") @QueryParam("limit") @Nullable String limit,
-            @Parameter(description = "as the header Link has it") @QueryParam("after") @Nullable String after,
+            @Parameter(description = "Page size: 1 to 10000, default 1000") @QueryParam("limit") @Nullable String limit,
+            @Parameter(description = "Pagination cursor from the Link header") @QueryParam("after") @Nullable String after,
             @Context UriInfo asked,
             @Context HttpHeaders headers) {
         Optional<ClusterId> wanted = QueryParameters.optionalCluster(cluster);

@@ -24,7 +24,7 @@ import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
-/// Every cluster in a few words, for lists and maps of the whole fleet.
+/// Serves a short summary of every cluster, for fleet-wide lists and maps.
 @Path("/api/v1/fleet")
 @Produces(MediaType.APPLICATION_JSON)
 @Tag(name = "Fleet")
@@ -35,7 +35,7 @@ public class FleetResource {
     private final FleetSummaries summaries;
     private final String run = Long.toString(System.currentTimeMillis(), 36);
 
-    /// That of who sees all, which is the same for all of them.
+    /// The response shared by all callers who may view every cluster.
     private @Nullable Made made;
 
     private record Made(long edition, JsonAnswer answer) {}
@@ -45,20 +45,21 @@ public class FleetResource {
         this.summaries = summaries;
     }
 
-    /// `run` names this run of this service: who gets another one than before begins anew, without `since`.
+    /// Cluster summaries. `run` identifies this monitor process; when it changes, a client must reload without
+    /// `since`.
     public record Summaries(long edition, String run, List<ClusterSummary> clusters) {}
 
     @GET
     @Operation(
             operationId = "getFleet",
-            summary = "All clusters in a few words each, or those that changed since an edition",
-            description = "Changes of a view, an event or the state of a node show within a second, lags within ten.")
+            summary = "Get summaries of all clusters, or of those changed since an edition",
+            description = "Views, events and node state changes appear within one second, and lag changes within ten seconds.")
     @APIResponse(
             responseCode = "200",
             description = "Summaries, sorted by name",
             content = @Content(schema = @Schema(implementation = Summaries.class)))
     public Response fleet(
-            @Parameter(description = "the edition of an earlier answer") @QueryParam("since") @Nullable String since,
+            @Parameter(description = "The `edition` of an earlier response") @QueryParam("since") @Nullable String since,
             @Context HttpHeaders headers) {
         long seen = QueryParameters.position("since", since).orElse(0);
         if (seen == 0 && fleet.caller().sees(ClusterId.FLEET)) {

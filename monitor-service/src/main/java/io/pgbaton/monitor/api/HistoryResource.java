@@ -28,7 +28,7 @@ import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
-/// How far each standby was behind, from the history.
+/// Serves replication lag samples from the history database.
 @Path("/api/v1/history")
 @Produces(MediaType.APPLICATION_JSON)
 @Tag(name = "History")
@@ -50,23 +50,23 @@ public class HistoryResource {
     @GET
     @Operation(
             operationId = "listSamples",
-            summary = "Lag of a cluster's standbys, oldest first",
-            description = "The newest samples of the period when there are more than the limit.")
+            summary = "List replication lag samples of a cluster's standbys, oldest first",
+            description = "If the period has more samples than the limit, the newest are returned.")
     @APIResponse(
             responseCode = "200",
             description = "Samples",
             content = @Content(schema = @Schema(type = SchemaType.ARRAY, implementation = HistorySample.class)))
     public Response samples(
             @Parameter(required = true) @QueryParam("cluster") @Nullable String cluster,
-            @Parameter(description = "only this standby's id") @QueryParam("node") @Nullable String node,
-            @Parameter(description = "default: 15 minutes ago") @QueryParam("from") @Nullable String from,
-            @Parameter(description = "default: now") @QueryParam("to") @Nullable String to,
-            @Parameter(description = "1 to 50000, default 2000") @QueryParam("limit") @Nullable String limit,
+            @Parameter(description = "Filter by the standby's node ID") @QueryParam("node") @Nullable String node,
+            @Parameter(description = "Start time; default: 15 minutes ago") @QueryParam("from") @Nullable String from,
+            @Parameter(description = "End time; default: the current time") @QueryParam("to") @Nullable String to,
+            @Parameter(description = "Maximum number of samples: 1 to 50000, default 2000") @QueryParam("limit") @Nullable String limit,
             @Context HttpHeaders headers) {
         ClusterId wanted = QueryParameters.optionalCluster(cluster)
-                .orElseThrow(() -> Refusal.badRequest("which cluster? Add ?cluster=NAME"));
+                .orElseThrow(() -> Refusal.badRequest("missing query parameter: add ?cluster=NAME"));
         KnownClusters.require(fleet, wanted);
-        // a sample may carry the broker's time, which may be a little ahead
+        // Samples carry the broker's timestamp, which may be slightly ahead of this host's clock.
         Instant end =
                 QueryParameters.time("to", to).orElseGet(() -> fleet.instant().plus(STANDARD_SPAN));
         Instant begin = QueryParameters.time("from", from)

@@ -5,7 +5,7 @@ import io.pgbaton.contracts.json.JsonCodec;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
 
-/// HTTP bodies are written as the bus writes the same records.
+/// Provides the JSON mapper for HTTP bodies, so that they match the encoding of the same records in Kafka.
 final class RestJsonMapper {
 
     private RestJsonMapper() {}

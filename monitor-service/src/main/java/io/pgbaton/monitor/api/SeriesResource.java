@@ -31,7 +31,8 @@ import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
-/// What charts are drawn from. Its root is that of the other routes of a cluster: a longer one would hide them.
+/// Serves the time series for charts. The class path matches that of the other cluster routes, because JAX-RS would
+/// let a longer path shadow them.
 @Path("/api/v1/clusters")
 @Produces(MediaType.APPLICATION_JSON)
 @Tag(name = "History")
@@ -55,25 +56,25 @@ public class SeriesResource {
     @Path("{cluster}/series")
     @Operation(
             operationId = "getSeries",
-            summary = "A cluster's lag, log, disks and slots over time",
-            description = "In about as many points as are wanted, of each step the worst. Arrays of one node have one"
-                    + " length; null where nothing is known.")
+            summary = "Get time series of a cluster's lag, WAL rate, disk space and slot retention",
+            description = "Returns approximately the requested number of points, each with the worst value in its interval. All"
+                    + " arrays of a node have the same length and contain null where there is no data.")
     @APIResponse(
             responseCode = "200",
             description = "A series for each node",
             content = @Content(schema = @Schema(implementation = ClusterSeries.class)))
     public Response series(
             @PathParam("cluster") String cluster,
-            @Parameter(description = "default: an hour before to") @QueryParam("from") @Nullable String from,
-            @Parameter(description = "default: now") @QueryParam("to") @Nullable String to,
-            @Parameter(description = "1 to 5000, default 500") @QueryParam("points") @Nullable String points,
+            @Parameter(description = "Start time; default: one hour before `to`") @QueryParam("from") @Nullable String from,
+            @Parameter(description = "End time; default: the current time") @QueryParam("to") @Nullable String to,
+            @Parameter(description = "Number of points: 1 to 5000, default 500") @QueryParam("points") @Nullable String points,
             @Context HttpHeaders headers) {
         ClusterId wanted = QueryParameters.cluster(cluster);
         ClusterNow now = KnownClusters.now(fleet, wanted);
         Instant end = QueryParameters.time("to", to).orElseGet(fleet::instant);
         Instant begin = QueryParameters.time("from", from).orElseGet(() -> end.minus(STANDARD_SPAN));
         if (!begin.isBefore(end) || Duration.between(begin, end).compareTo(LONGEST_SPAN) > 0) {
-            throw Refusal.badRequest("from must be before to, and ten years at most");
+            throw Refusal.badRequest("from must be before to, and the range must not exceed ten years");
         }
         int most = QueryParameters.number("points", points, STANDARD_POINTS, MOST_POINTS);
         try {

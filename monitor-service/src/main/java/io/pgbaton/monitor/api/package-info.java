@@ -1,4 +1,4 @@
-/// The fleet over HTTP: REST for programs and server-sent events for whoever watches.
+/// The REST API: resources, query parameters, pagination, error responses and the OpenAPI description.
 @NullMarked
 package io.pgbaton.monitor.api;
 

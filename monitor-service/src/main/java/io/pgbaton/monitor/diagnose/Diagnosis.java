@@ -45,10 +45,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Everything that is wrong with a cluster, the worst first in kind.
+/// The findings that determine a cluster's health, with the most serious kinds first.
 public record Diagnosis(List<ClusterFinding> findings) {
 
-    /// What is not as it should be now, and so is the cluster's health.
+    /// Checks for current problems. They determine the cluster's health.
     private static final List<ClusterCheck> OF_NOW = List.of(
             new ClusterHalted(),
             new FailoverInProgress(),
@@ -70,7 +70,7 @@ public record Diagnosis(List<ClusterFinding> findings) {
             new AgentReportsProblem(),
             new SlotUnused());
 
-    /// What will be wrong, or would be after the next failure.
+    /// Checks for problems that will develop over time or would surface after the next failure.
     private static final List<ClusterCheck> OF_LATER = List.of(
             new DiskFilling(),
             new ArchiverFailing(),
@@ -96,7 +96,7 @@ public record Diagnosis(List<ClusterFinding> findings) {
     private static final Set<String> NAMES_OF_NOW =
             OF_NOW.stream().map(check -> check.kind().name()).collect(Collectors.toUnmodifiableSet());
 
-    /// What is wrong now, out of the [#whole].
+    /// Selects the current problems from the result of [#whole].
     public static Diagnosis within(List<ClusterFinding> whole) {
         return new Diagnosis(whole.stream()
                 .filter(found ->
@@ -104,13 +104,13 @@ public record Diagnosis(List<ClusterFinding> findings) {
                 .toList());
     }
 
-    /// What is wrong now.
+    /// Runs the checks for current problems.
     public static Diagnosis of(ClusterNow now) {
         return new Diagnosis(
                 examined(OF_NOW, now).filter(ClusterFinding::isFound).toList());
     }
 
-    /// All that checks see, also what will be wrong later, and figures that are close to their limits.
+    /// Runs all checks. The result includes future risks and values that are close to their thresholds.
     public static List<ClusterFinding> whole(ClusterNow now) {
         return examined(ALL, now).toList();
     }
@@ -129,12 +129,13 @@ public record Diagnosis(List<ClusterFinding> findings) {
         return ADVICE.stream().anyMatch(check -> check.kind().name().equals(finding));
     }
 
-    /// Empty for a finding of another version.
+    /// Returns the check with this finding name, or empty if this version does not know the name.
     public static Optional<ClusterCheck> check(String finding) {
         return ALL.stream().filter(check -> check.kind().name().equals(finding)).findFirst();
     }
 
-    /// A halt outranks all; while an election is open the missing primary is being dealt with.
+    /// Returns the worst health. A halt takes precedence over everything, and a failover in progress over a missing
+    /// primary.
     public Health health() {
         return List.of(Health.HALTED, Health.FAILING_OVER, Health.DOWN, Health.DEGRADED).stream()
                 .filter(health ->

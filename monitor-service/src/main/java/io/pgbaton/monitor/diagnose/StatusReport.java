@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
-/// Picture and diagnosis as the record that crosses HTTP.
+/// Converts a cluster snapshot and its diagnosis to the status record of the REST API.
 public final class StatusReport {
 
     private StatusReport() {}
@@ -49,8 +49,8 @@ public final class StatusReport {
         return new NodeStatus(node, profile(now, node), now.role(node), StatusText.of(now, node), reported);
     }
 
-    /// A node that has not described itself yet still has a line. Its agent's version is a word: an empty one would
-    /// be left out, and nobody could read the record.
+    /// Returns the node's profile, or a placeholder if the node has not sent one. The placeholder's agent version
+    /// is non-empty because an empty value is omitted from JSON, which would make the record unreadable.
     private static NodeProfile profile(ClusterNow now, NodeId node) {
         return now.profile(node)
                 .orElseGet(() -> new NodeProfile(

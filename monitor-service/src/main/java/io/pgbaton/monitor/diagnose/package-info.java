@@ -1,5 +1,5 @@
-/// What is wrong with a cluster: one check a file for the cluster and its replication, and all findings together.
-/// Pure.
+/// Combines the checks into a cluster's health, status and failover readiness, and decides when findings open and
+/// resolve. Pure: no clock and no I/O.
 @NullMarked
 package io.pgbaton.monitor.diagnose;
 

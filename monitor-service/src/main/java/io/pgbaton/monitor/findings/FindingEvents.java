@@ -15,8 +15,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// What is said of a finding. `finding_id` is the same in both events; their own ids follow from it, so that
-/// one which is sent twice is one event.
+/// Builds the `finding_opened` and `finding_resolved` events. Their IDs derive from the shared `finding_id`, so
+/// that an event sent twice is deduplicated.
 final class FindingEvents {
 
     private FindingEvents() {}
@@ -31,7 +31,7 @@ final class FindingEvents {
                 new ClusterEvent.Outcome(true, open.severity(), open.sentence(), data));
     }
 
-    /// `figure` is that of when it was opened.
+    /// Builds the resolution event. `figure` is the value measured when the finding opened.
     static ClusterEvent resolved(ClusterNow now, OpenFinding over, ClusterFinding.@Nullable Figure figure) {
         long seconds = Duration.between(over.opened(), now.asOf()).toSeconds();
         Map<String, String> data = data(over, figure);
@@ -41,7 +41,7 @@ final class FindingEvents {
                 now,
                 over,
                 EventKind.FINDING_RESOLVED,
-                new ClusterEvent.Outcome(true, severity, "no longer: " + over.sentence(), data));
+                new ClusterEvent.Outcome(true, severity, "Resolved: " + over.sentence(), data));
     }
 
     private static Map<String, String> data(OpenFinding open, ClusterFinding.@Nullable Figure figure) {
@@ -71,7 +71,7 @@ final class FindingEvents {
                 .labelled(now.view().labels());
     }
 
-    /// Without an exponent, and without a fraction where there is none.
+    /// Formats a number without an exponent or trailing zeros.
     private static String plain(double figure) {
         return new BigDecimal(figure)
                 .setScale(3, RoundingMode.HALF_UP)

@@ -20,9 +20,9 @@ import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/// Looks at the fleet, opens and resolves findings in the history's database, and tells them. What is open is
-/// in the database alone: a monitor that is killed, or a second one, goes on from there. While the database is
-/// away nothing is opened or resolved; what is due then is so as soon as it is back.
+/// Evaluates the fleet, opens and resolves findings in the history database, and publishes their events. Only the
+/// database holds the open findings, so a restarted or second monitor continues from the same state. While the
+/// database is unavailable, changes are deferred.
 final class FindingReporter {
 
     private final HistoryDatabase database;
@@ -34,12 +34,12 @@ final class FindingReporter {
         this.bus = bus;
     }
 
-    /// Nobody can tell at the moment what is true.
+    /// Resets the timers. Called while the fleet state is stale.
     void pause() {
         ledger.forget();
     }
 
-    /// Answers what is open now. The fleet is asked for when the database has answered, which may take a while.
+    /// Returns the open findings. The fleet is read after the database query, which may be slow.
     List<OpenFinding> look(Supplier<List<ClusterNow>> fleet) throws SQLException {
         List<OpenFinding> open = database.transact(FindingTable::open);
         Map<ClusterId, List<OpenFinding>> byCluster =
@@ -87,7 +87,7 @@ final class FindingReporter {
         return !Diagnosis.isAdvice(finding.key().finding());
     }
 
-    /// What Kafka does not take is sent again at the next look.
+    /// Publishes pending events. Events that Kafka does not acknowledge are retried on the next call.
     void tell() throws SQLException {
         database.transact(connection -> {
             List<ClusterEvent> waiting = UnsentEvents.take(connection);

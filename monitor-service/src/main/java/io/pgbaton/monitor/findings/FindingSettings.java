@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/// `pgbaton.findings.NAME`: from which figure on something is a finding, and for whom otherwise.
+/// Reads the finding thresholds and their overrides from `pgbaton.findings.NAME`.
 final class FindingSettings {
 
     private static final String PREFIX = "pgbaton.findings";
@@ -34,7 +34,7 @@ final class FindingSettings {
             FindingKind kind = kinds.get(name.replace('-', '_'));
             if (kind == null) {
                 throw new ConfigurationException(
-                        PREFIX + "." + name + ": there is no such finding; docs/findings.md has" + " their names");
+                        PREFIX + "." + name + ": unknown finding; see docs/reference/findings.md for the valid names");
             }
             try {
                 rules.put(kind.name(), FindingLimits.parse(text, kind.limit().map(FindingKind.Limit::quantity)));

@@ -26,13 +26,13 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Has the fleet looked at every few seconds, as long as the picture of it is current.
+/// Evaluates findings every few seconds while the fleet state is current.
 @ApplicationScoped
 public class FindingWatch {
 
     private static final Logger LOG = LoggerFactory.getLogger(FindingWatch.class);
     private static final int EVERY_SECONDS = 5;
-    /// A look may take a while, and one may fail.
+    /// Allows for one slow or failed evaluation.
     private static final Duration PATIENCE = Duration.ofSeconds(20);
 
     private final LiveFleet fleet;
@@ -48,7 +48,7 @@ public class FindingWatch {
         this.looked = fleet.instant();
         this.reporter = new FindingReporter(database, bus);
         this.gauge = MultiGauge.builder("pgbaton.findings.open")
-                .description("Findings that were told and are not over, by docs/findings.md")
+                .description("Open findings; see docs/reference/findings.md")
                 .register(metrics);
     }
 
@@ -60,19 +60,19 @@ public class FindingWatch {
         clock.shutdownNow();
     }
 
-    /// The oldest first, as of the last look.
+    /// Returns the open findings as of the last evaluation, oldest first.
     public List<OpenFinding> open() {
         return open;
     }
 
-    /// Why what is open may be another by now; empty while the fleet is looked at.
+    /// Returns a warning if the open findings may be stale.
     public Optional<String> doubt() {
         Instant last = looked;
         if (Duration.between(last, fleet.instant()).compareTo(PATIENCE) < 0) {
             return Optional.empty();
         }
-        String why = fleet.isCurrent() ? "the history database does not answer" : "nothing comes from Kafka";
-        return Optional.of("nobody has looked for findings since " + last.truncatedTo(ChronoUnit.SECONDS) + ": " + why);
+        String why = fleet.isCurrent() ? "the history database is unavailable" : "no current data is arriving from Kafka";
+        return Optional.of("findings have not been evaluated since " + last.truncatedTo(ChronoUnit.SECONDS) + ": " + why);
     }
 
     private void look() {
@@ -86,9 +86,9 @@ public class FindingWatch {
             }
             reporter.tell();
         } catch (SQLException e) {
-            LOG.debug("put off: {}", e.getMessage()); // HistoryDatabase says it
+            LOG.debug("Failed to evaluate findings; will retry: {}", e.getMessage()); // HistoryDatabase logs the outage
         } catch (RuntimeException e) {
-            LOG.error("looking for findings failed and goes on", e);
+            LOG.error("Failed to evaluate findings; will retry", e);
         }
     }
 

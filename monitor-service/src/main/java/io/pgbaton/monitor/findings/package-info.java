@@ -1,4 +1,5 @@
-/// Tells each finding once when it opens and once when it is over, whatever ends and begins anew meanwhile.
+/// Stores findings and emits one event when each opens and one when it resolves, across restarts and multiple
+/// monitors.
 @NullMarked
 package io.pgbaton.monitor.findings;
 

@@ -6,11 +6,12 @@ import io.pgbaton.contracts.report.Heartbeat;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/// The numbers in which a node's heartbeat differs from the one before while nothing happens to it: sequence,
-/// positions, lags, and when it was heard. They are overwritten where they stand. Not safe for several threads.
+/// Holds the heartbeat values that change constantly on a healthy node: the sequence number, WAL positions, lag and
+/// arrival time. They are updated in place to avoid allocation. Not thread-safe.
 final class BeatFigures {
 
-    /// A heartbeat that says this very number is not taken, and kept whole.
+    /// Stands for null. A heartbeat that contains this exact value is rejected by [#take] and stored in full
+    /// instead.
     private static final long NONE = Long.MIN_VALUE;
 
     private final Heartbeat kept;
@@ -37,7 +38,8 @@ final class BeatFigures {
         return kept.node();
     }
 
-    /// False, and nothing is changed, when `next` is no later one of the same run, or says anything else anew.
+    /// Updates the values from `next`. Returns false and changes nothing if `next` is not a later heartbeat of the
+    /// same agent process, or differs in any other field.
     boolean take(Heartbeat next, Instant heard) {
         if (next.beat().sequence() <= sequence
                 || !new BeatFigures(next, heard).in(kept).equals(next)) {
@@ -63,7 +65,7 @@ final class BeatFigures {
         answeredMillisAgo = said.sight() == null ? NONE : plain(said.sight().answeredMillisAgo());
     }
 
-    /// As [NodePicture#isFresh] says it of [#in(NodePicture)].
+    /// Equivalent to [NodePicture#isFresh] on the result of [#in(NodePicture)].
     boolean isFresh(Instant asOf) {
         return asOf.toEpochMilli() - heard().toEpochMilli() <= patienceMillis;
     }
@@ -72,7 +74,7 @@ final class BeatFigures {
         return Instant.ofEpochSecond(heardSecond, heardNano);
     }
 
-    /// The node's picture with the newest heartbeat.
+    /// Returns the node's state with the latest heartbeat values applied.
     NodePicture in(NodePicture node) {
         return moved ? new NodePicture(node.node(), node.description(), in(kept), heard(), node.described()) : node;
     }

@@ -18,15 +18,15 @@ import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// A cluster's picture looked at in one instant: what the checks read, with `asOf` as their only clock and
-/// `limits` as what is too much. Who is there, and who of them serves, is worked out once: thirty checks ask for it.
+/// A cluster's state at one instant, as read by the checks. It supplies their clock (`asOf`) and thresholds, and
+/// caches the node lists that about thirty checks need.
 public final class ClusterNow {
 
     private final ClusterPicture picture;
     private final Instant asOf;
     private final FindingLimits limits;
     private final boolean viewLost;
-    // lists that never change: two threads at most make an equal one each
+    // Lazily computed immutable lists. A race only computes the same list twice.
     private @Nullable List<NodeId> nodes;
     private @Nullable List<NodeId> servers;
 
@@ -60,7 +60,7 @@ public final class ClusterNow {
                 .anyMatch(heartbeat -> heartbeat.standing().term().isAbove(Term.NONE));
     }
 
-    /// Registered nodes and those that only speak, by number.
+    /// Returns the registered nodes and the unregistered nodes that send heartbeats, sorted by ID.
     public List<NodeId> nodes() {
         List<NodeId> known = nodes;
         if (known == null) {
@@ -85,7 +85,7 @@ public final class ClusterNow {
                 .toList();
     }
 
-    /// One that was taken out and is silent: nobody waits for it.
+    /// Whether the node is unregistered and has stopped sending heartbeats.
     private boolean hasLeft(NodeId node) {
         return !view().members().isEmpty() && !isRegistered(node) && !isFresh(node);
     }
@@ -98,7 +98,7 @@ public final class ClusterNow {
         return node(node).isFresh(asOf);
     }
 
-    /// Another agent that speaks under this node's id, lately.
+    /// Returns the state of a second agent that has recently used this node's ID.
     public Optional<NodePicture> secondAgent(NodeId node) {
         return Optional.ofNullable(picture.others().find(node)).filter(other -> other.isFresh(asOf));
     }
@@ -107,7 +107,7 @@ public final class ClusterNow {
         return view().member(node).isPresent();
     }
 
-    /// The role it is registered for; a node nobody registered has the one it reports.
+    /// Returns the registered role, or the reported role of an unregistered node.
     public Role role(NodeId node) {
         if (view().isPrimary(node)) {
             return Role.PRIMARY;
@@ -124,13 +124,13 @@ public final class ClusterNow {
                 .isPresent();
     }
 
-    /// What the node says of itself, or, until it has spoken, what the view says.
+    /// Returns the profile that the node reported, or the one in the view if it has not reported yet.
     public Optional<NodeProfile> profile(NodeId node) {
         return node(node).profile().or(() -> view().member(node).map(ClusterView.Member::profile));
     }
 
-    /// The limit of `finding` that holds for `node`, or for the cluster as a whole; no number: it is switched
-    /// off.
+    /// Returns the threshold of `finding` for `node`, or for the cluster if `node` is null. NaN means that the
+    /// finding is disabled.
     public double limit(String finding, @Nullable NodeId node, double standard) {
         return limits.of(
                 finding,
@@ -144,7 +144,7 @@ public final class ClusterNow {
                         view().labels()));
     }
 
-    /// Registered nodes whose own server speaks at the moment.
+    /// Returns the registered nodes that are reporting, excluding witnesses and foreign servers.
     public List<NodeId> servers() {
         List<NodeId> known = servers;
         if (known == null) {
@@ -157,7 +157,7 @@ public final class ClusterNow {
         return known;
     }
 
-    /// What matters in the long run of a server that answers; empty while its node is silent.
+    /// Returns the server's vitals, or empty if the node is not reporting.
     public Optional<ServerVitals> vitals(NodeId node) {
         return isFresh(node) && !isForeign(node) ? node(node).vitals() : Optional.empty();
     }
@@ -166,14 +166,15 @@ public final class ClusterNow {
         return profile(node).map(NodeProfile::name).orElse("node " + node);
     }
 
-    /// Its server is of another database system than this cluster's: whatever it says is about another cluster.
+    /// Whether the node's system identifier differs from the cluster's, so that its reports describe another
+    /// cluster.
     public boolean isForeign(NodeId node) {
         SystemId ours = view().reign().systemId();
         return ours != null
                 && node(node).systemId().filter(theirs -> !theirs.equals(ours)).isPresent();
     }
 
-    /// Nodes that say, lately, that they accept writes. More than one must never be.
+    /// Returns the reporting nodes that accept writes. There must never be more than one.
     public List<NodeId> writers() {
         return nodes().stream()
                 .filter(node -> isFresh(node) && !isForeign(node))
@@ -181,14 +182,14 @@ public final class ClusterNow {
                 .toList();
     }
 
-    /// Where the primary's log ends, as it last said. Empty once its server is down: then a standby's own word
-    /// counts.
+    /// Returns the primary's last reported WAL write position. It is empty while the primary is down, and lag is
+    /// then taken from each standby's own report.
     public Optional<Lsn> primaryWritten() {
         return view().primary().flatMap(primary -> node(primary).wal()).map(Heartbeat.Wal::written);
     }
 
-    /// Bytes from the primary's latest `written` to what is replayed here; empty for the primary itself, and while
-    /// either is unknown.
+    /// Returns the distance from the primary's write position to this standby's replay position. It is empty for
+    /// other roles and while the lag is unknown.
     public OptionalLong lagBytes(NodeId node) {
         if (role(node) != Role.STANDBY) {
             return OptionalLong.empty();
@@ -219,7 +220,8 @@ public final class ClusterNow {
                 .orElse(0);
     }
 
-    /// A standby that still receives proves that its upstream's server lives, even when its agent is silent.
+    /// Whether a standby is streaming from `upstream`. This proves that its server is running even if its agent is
+    /// not reporting.
     public boolean isHeardByAStandby(NodeId upstream) {
         return nodes().stream()
                 .filter(this::isFresh)

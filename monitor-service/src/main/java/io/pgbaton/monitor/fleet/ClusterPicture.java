@@ -13,13 +13,12 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/// All that is known of one cluster: the view, what each node said, and its newest events, newest first. `others` is
-/// what agents say that speak under a node's id while another one is in force for it (rule D2).
-/// A value: each record folded in makes the next one.
+/// The immutable state of one cluster: its view, each node's last reports, and its recent events, newest first.
+/// `duplicateAgents` holds the reports of agents that use the ID of a node with another active agent (rule D2).
 public record ClusterPicture(
         ClusterId cluster, ClusterView view, NodePictures nodes, NodePictures others, List<ClusterEvent> recent) {
 
-    /// Enough for the time line of a page; the rest is in the history.
+    /// The number of events kept in memory. Older events are in the history database.
     public static final int RECENT_EVENTS = 50;
 
     public ClusterPicture {
@@ -38,8 +37,9 @@ public record ClusterPicture(
         return withNode(described.node(), described.boot(), node -> node.describedAs(described, heard));
     }
 
-    /// The view in force comes again now and then, and a compacted topic may hold an older one first. It says which
-    /// agent speaks for a node: what was heard before is sorted anew.
+    /// Applies a view unless it is older than the current one. Views are republished periodically, and a compacted
+    /// topic may deliver an old one first. Because the view names each node's active agent, earlier reports are
+    /// reclassified.
     public ClusterPicture with(ClusterView newer) {
         return newer.version() < view.version() ? this : replacing(newer);
     }
@@ -62,7 +62,7 @@ public record ClusterPicture(
         return new ClusterPicture(cluster, newer, speaking, second, recent);
     }
 
-    /// An event read twice is one event.
+    /// Adds an event, ignoring duplicates.
     public ClusterPicture with(ClusterEvent event) {
         if (recent.stream().anyMatch(known -> known.id().equals(event.id()))) {
             return this;

@@ -6,8 +6,8 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.Optional;
 
-/// How much was free on the file systems of a server over the last hour, looked at every five minutes: enough
-/// to say when one is full. Bounded; unchanging.
+/// The free space on a server's file systems over the last hour, sampled every five minutes to predict when one
+/// will be full. Immutable and bounded.
 public final class DiskHistory {
 
     static final DiskHistory EMPTY = new DiskHistory(new long[0]);
@@ -15,7 +15,7 @@ public final class DiskHistory {
     private static final int EVERY_SECONDS = 300;
     private static final int LOOKS = 12;
     private static final int SHORTEST_SECONDS = 1_800;
-    /// When, and the bytes that were free for data and log.
+    /// Values per sample: the time, and the free bytes on the data and WAL volumes.
     private static final int WIDTH = 3;
 
     private final long[] looks;
@@ -41,14 +41,14 @@ public final class DiskHistory {
         return vitals.volumes().size() > volume ? vitals.volumes().get(volume).free() : -1;
     }
 
-    /// Whether it goes back far enough to say anything.
+    /// Whether the samples cover enough time for a prediction.
     public boolean tells(Instant now) {
         return looks.length > 0 && now.getEpochSecond() - looks[0] >= SHORTEST_SECONDS;
     }
 
-    /// When the file system at this place in [ServerVitals#volumes] is full, if it goes on as it did over the
-    /// whole time and over the later half of it, whichever was slower: a file that was written once, or a log
-    /// that comes and goes, is no trend. Empty while it does not fill.
+    /// Returns the time until the volume at this index in [ServerVitals#volumes] is full, or empty if it is not
+    /// filling. It uses the lower of the growth rates over the whole period and over its second half, so that a
+    /// one-time write or recycled WAL is not mistaken for a trend.
     public Optional<Duration> fullIn(int volume, long free, Instant now) {
         if (!tells(now)) {
             return Optional.empty();

@@ -11,11 +11,11 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Which events to show: the newest `limit` that match. `kind` may be our name or repmgr's; an event has to
-/// have all of `labels`, and to matter as much as `least`.
+/// Selects the newest `limit` matching events. `kind` may be a pgbaton or repmgr event name, and an event must have
+/// all of `labels`.
 ///
-/// @param visible the clusters that who asks may see; empty when that is all, and then also what is about no
-/// single one
+/// @param visible the clusters that the caller may view; empty for all clusters and fleet-wide events
+/// @param includeAudit whether audit events match
 public record EventFilter(
         Optional<ClusterId> cluster,
         Optional<NodeId> node,
@@ -24,16 +24,18 @@ public record EventFilter(
         Optional<Set<ClusterId>> visible,
         Map<String, String> labels,
         Severity least,
-        Window window) {
+        Window window,
+        boolean includeAudit) {
 
-    /// From `from` on and before `to`, by the order of the log; `before` is the last event of a page before.
+    /// A range of Kafka timestamps from `from` (inclusive) to `to` (exclusive). `before` is the last event of the
+    /// previous page.
     public record Window(Instant from, Instant to, Optional<Place> before) {
 
         public static final Window ALL =
                 new Window(Instant.EPOCH, Instant.parse("9999-12-31T00:00:00Z"), Optional.empty());
     }
 
-    /// Where an event stands in the log: when the bus took it, and which of those of that moment it is.
+    /// An event's position: its Kafka timestamp, and its ID to distinguish events with the same timestamp.
     public record Place(Instant logged, String id) {
 
         private static final Pattern CURSOR = Pattern.compile("(\\d{1,14})~([A-Za-z0-9._:-]{1,100})");
@@ -42,7 +44,7 @@ public record EventFilter(
             return new Place(event.order(), event.id());
         }
 
-        /// Empty for what is none.
+        /// Returns empty if the cursor is malformed.
         public static Optional<Place> parse(String cursor) {
             Matcher parts = CURSOR.matcher(cursor);
             return parts.matches()
@@ -62,7 +64,7 @@ public record EventFilter(
             int limit,
             Optional<Set<ClusterId>> visible,
             Map<String, String> labels) {
-        this(cluster, node, kind, limit, visible, labels, Severity.INFO, Window.ALL);
+        this(cluster, node, kind, limit, visible, labels, Severity.INFO, Window.ALL, true);
     }
 
     public EventFilter(Optional<ClusterId> cluster, Optional<NodeId> node, Optional<String> kind, int limit) {
@@ -75,11 +77,16 @@ public record EventFilter(
                 && event.labels().entrySet().containsAll(labels.entrySet())
                 && event.outcome().severity().compareTo(least) >= 0
                 && isWithin(event.order())
+                && (includeAudit || !isAuditEvent(event))
                 && node.map(wanted -> wanted.equals(event.subject().node())).orElse(true)
                 && kind.map(wanted -> isNamed(event, wanted)).orElse(true);
     }
 
-    /// Of those of one moment with the last one shown, only the history knows which come after it.
+    private static boolean isAuditEvent(ClusterEvent event) {
+        return event.knownKind().filter(known -> known.isAudited()).isPresent();
+    }
+
+    /// Excludes events with the same timestamp as the cursor, because only the history database knows their order.
     private boolean isWithin(Instant logged) {
         return !logged.isBefore(window.from())
                 && logged.isBefore(window.to())

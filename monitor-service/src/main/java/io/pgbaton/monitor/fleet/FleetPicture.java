@@ -19,11 +19,11 @@ import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
 
-/// Every cluster's picture, by name. Readers see each cluster whole.
+/// The state of every cluster, by name. Readers always see a consistent state of each cluster.
 public final class FleetPicture {
 
     private final ConcurrentMap<ClusterId, LiveCluster> clusters = new ConcurrentHashMap<>();
-    /// In their order, which a heartbeat does not need.
+    /// A sorted index, kept separately because applying a heartbeat needs only the hash map.
     private final ConcurrentMap<ClusterId, LiveCluster> byName = new ConcurrentSkipListMap<>();
     private final FindingLimits limits;
 
@@ -31,13 +31,13 @@ public final class FleetPicture {
         this.limits = limits;
     }
 
-    /// `heard` is when the report was said, by the reader's own clock.
+    /// Applies a report. `receivedAt` is its time by the monitor's clock.
     public void fold(Report report, Instant heard) {
         switch (report) {
             case Heartbeat heartbeat -> change(report.cluster(), live -> live.fold(heartbeat, heard));
             case NodeDescribed described -> change(report.cluster(), live -> live.fold(described, heard));
             case FreezeAnswer _, Marker _, ViewOffer _ -> {
-                // between agents and the failover service: says nothing about how a node is
+                // These records pass between agents and the failover service and carry no node state.
             }
         }
     }
@@ -46,7 +46,7 @@ public final class FleetPicture {
         change(view.cluster(), live -> live.fold(view));
     }
 
-    /// What is about the whole fleet makes no cluster.
+    /// Applies an event. A fleet-wide event does not create a cluster.
     public void fold(ClusterEvent event) {
         if (!event.cluster().equals(ClusterId.FLEET)) {
             change(event.cluster(), live -> live.fold(event));
@@ -57,7 +57,7 @@ public final class FleetPicture {
         return List.copyOf(byName.keySet());
     }
 
-    /// Sorted by name.
+    /// Returns the clusters sorted by name.
     public List<LiveCluster> clusters() {
         return List.copyOf(byName.values());
     }
@@ -66,7 +66,7 @@ public final class FleetPicture {
         return Optional.ofNullable(clusters.get(cluster));
     }
 
-    /// Whether it is said by the agent that speaks for its node (rule D2), as far as the view is known.
+    /// Whether the heartbeat comes from the node's active agent according to the latest view (rule D2).
     public boolean heeds(Heartbeat heartbeat) {
         LiveCluster live = clusters.get(heartbeat.cluster());
         return live == null
@@ -77,8 +77,8 @@ public final class FleetPicture {
         return cluster(cluster).map(LiveCluster::view);
     }
 
-    /// Sorted by name. A cluster's picture is made when it is taken out of the list, each time anew: who goes through
-    /// a large fleet holds one at a time.
+    /// Returns a lazy list sorted by name. Each access builds a new snapshot, so iterating over a large fleet holds
+    /// only one at a time.
     public List<ClusterNow> at(Instant asOf) {
         List<LiveCluster> all = clusters();
         return new AbstractList<>() {
@@ -94,7 +94,7 @@ public final class FleetPicture {
         };
     }
 
-    /// Nobody sees a cluster before its first record is in.
+    /// Publishes a new cluster only after its first record has been applied.
     private void change(ClusterId cluster, Consumer<LiveCluster> fold) {
         LiveCluster known = clusters.get(cluster);
         if (known != null) {

@@ -5,13 +5,14 @@ import io.pgbaton.contracts.report.Readiness;
 import io.pgbaton.contracts.vitals.ServerVitals;
 import org.jspecify.annotations.Nullable;
 
-/// A node describes itself nearly the same each time. What is as it was is kept from the description before: so that
-/// of a large fleet few objects are new, and the garbage collector, which has everything wait, has little to move.
+/// Reuses the unchanged parts of a node's previous description. Descriptions rarely change, so this reduces the
+/// number of new long-lived objects and shortens GC pauses in a large fleet.
 final class KeptParts {
 
     private KeptParts() {}
 
-    /// Equal to `next`. The settings of a server and its profile are most of a description, and hardly ever change.
+    /// Returns a description equal to `next`. The server settings and the profile, which make up most of it, are
+    /// shared with `last` if unchanged.
     static NodeDescribed of(NodeDescribed next, NodeDescribed last) {
         return new NodeDescribed(
                 last.cluster(),

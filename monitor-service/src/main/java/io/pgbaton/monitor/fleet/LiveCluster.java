@@ -12,18 +12,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
-/// Where one cluster's picture is kept. To whoever looks it is the [ClusterPicture] with every record folded in.
+/// The mutable holder of one cluster's [ClusterPicture].
 ///
-/// A new picture for each heartbeat of a large fleet would be hundreds of thousands of objects that the garbage
-/// collector has to move while everybody waits. So a heartbeat that is new in its numbers only leaves those
-/// ([BeatFigures]), and the picture is made when somebody looks.
+/// Building a new state for every heartbeat of a large fleet would create hundreds of thousands of objects and
+/// lengthen GC pauses. A heartbeat that changes only numeric values therefore updates [BeatFigures] in place, and
+/// the state is built on demand.
 public final class LiveCluster {
 
     private final ClusterId cluster;
     private final FindingLimits limits;
-    /// Without what the figures have taken since.
+    /// The state without the updates held in `counters`.
     private ClusterPicture kept;
-    /// Of each node that has a heartbeat in `kept`.
+    /// One entry for each node that has a heartbeat in `base`.
     private BeatFigures[] figures = {};
 
     private int told;
@@ -41,11 +41,11 @@ public final class LiveCluster {
         this.kept = ClusterPicture.unknown(cluster);
     }
 
-    /// What tells at once, and cheaply, that a cluster has to be looked at again: another view, an event, a node
-    /// that fell silent or is in another state. Positions and lags move all the time and are no sign.
+    /// A cheap indicator that a cluster must be evaluated again. It changes with a view, an event, a missed
+    /// heartbeat or a node state change, but not with WAL positions or lag.
     ///
-    /// @param told counts its views and events
-    /// @param states of the nodes and the view's version, as a number that is another one when one of them is
+    /// @param told the number of views and events applied
+    /// @param states a hash of the node states and the view version
     public record Signs(int told, int states) {}
 
     public ClusterId cluster() {

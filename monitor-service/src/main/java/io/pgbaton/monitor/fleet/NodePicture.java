@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// What one node last said of itself, and when that was heard.
+/// A node's latest description and heartbeat, and when the heartbeat arrived.
 public record NodePicture(
         NodeId node,
         @Nullable NodeDescribed description,
@@ -25,14 +25,14 @@ public record NodePicture(
         @Nullable Instant heard,
         Described described) {
 
-    /// Six missed heartbeats, but never less than the default lease: a shorter silence is the bus's, not the
-    /// node's.
+    /// A node is unreachable after six missed heartbeats, but no sooner than the default lease duration. A shorter
+    /// gap is more likely a Kafka delay.
     private static final int MISSED_BEATS = 6;
 
     private static final long SHORTEST_SILENCE_MILLIS = 3_000;
 
-    /// What several descriptions tell: by how much the clock of its host is ahead of the reader's, null while
-    /// it has not said so, and how its disks fill.
+    /// Values derived from successive descriptions: the offset of the host's clock from the monitor's (null if
+    /// unknown), and the disk usage history.
     public record Described(@Nullable Duration clockAhead, DiskHistory disks) {
 
         private static final Described NOTHING = new Described(null, DiskHistory.EMPTY);
@@ -55,7 +55,7 @@ public record NodePicture(
         return new NodePicture(node, kept, last, heard, described.and(now, at));
     }
 
-    /// Only what agents said whose `boot` counts, in this picture or else in `other`.
+    /// Returns only the reports whose boot ID is accepted, taken from this state or else from `other`.
     NodePicture by(Predicate<String> counts, NodePicture other) {
         NodePicture told = counts(counts, description) ? this : other;
         NodePicture said = counts(counts, last) ? this : other;
@@ -75,7 +75,8 @@ public record NodePicture(
         return heartbeat != null && counts.test(heartbeat.beat().boot());
     }
 
-    /// Records of one agent run arrive in order; an older sequence of the same run is a repetition.
+    /// Records from one agent process arrive in order, so a sequence number that does not increase marks a
+    /// duplicate.
     NodePicture saying(Heartbeat heartbeat, Instant at) {
         boolean isRepeated = last != null
                 && last.beat().boot().equals(heartbeat.beat().boot())
@@ -87,12 +88,12 @@ public record NodePicture(
         return Optional.ofNullable(description).map(NodeDescribed::profile);
     }
 
-    /// Empty unless its commits wait for standbys that are not there.
+    /// Returns empty unless commits are blocked waiting for missing synchronous standbys.
     public Optional<Readiness.Unconfirmed> unconfirmed() {
         return Optional.ofNullable(description).map(NodeDescribed::readiness).map(Readiness::unconfirmed);
     }
 
-    /// What matters in the long run, while its server answers.
+    /// Returns the server's vitals, which are reported while the server responds.
     public Optional<ServerVitals> vitals() {
         return Optional.ofNullable(description).map(NodeDescribed::readiness).map(Readiness::vitals);
     }
@@ -101,7 +102,7 @@ public record NodePicture(
         return Optional.ofNullable(last);
     }
 
-    /// Milliseconds since it was heard; -1 when it never was.
+    /// Returns the age of the last heartbeat, or -1 if there is none.
     public long ageMillis(Instant asOf) {
         return heard == null ? -1 : Math.max(0, asOf.toEpochMilli() - heard.toEpochMilli());
     }
@@ -126,7 +127,7 @@ public record NodePicture(
         return heartbeat().map(heartbeat -> heartbeat.server().role());
     }
 
-    /// What its agent finds wrong with it.
+    /// Returns the problems that the agent reports.
     public Optional<NodeDescribed.Condition> wrong() {
         return Optional.ofNullable(description).map(NodeDescribed::condition);
     }
@@ -135,7 +136,7 @@ public record NodePicture(
         return heartbeat().map(heartbeat -> heartbeat.server().systemId());
     }
 
-    /// Of a server that runs.
+    /// Returns the WAL positions if the server is running.
     public Optional<Heartbeat.Wal> wal() {
         return heartbeat()
                 .map(Heartbeat::server)
@@ -143,7 +144,7 @@ public record NodePicture(
                 .map(Heartbeat.Server::wal);
     }
 
-    /// How far a clone of it is.
+    /// Returns the progress of a running clone.
     public Optional<Copying> copying() {
         return heartbeat().map(heartbeat -> heartbeat.server().copying());
     }
@@ -152,7 +153,7 @@ public record NodePicture(
         return heartbeat().map(heartbeat -> heartbeat.server().replication());
     }
 
-    /// Written on a primary, replayed on a standby.
+    /// Returns the write position of a primary or the replay position of a standby.
     public Optional<Lsn> position() {
         return wal().map(wal -> serves(Role.PRIMARY) ? wal.written() : wal.replayed());
     }

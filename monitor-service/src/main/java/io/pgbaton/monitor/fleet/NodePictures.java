@@ -6,11 +6,11 @@ import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What the nodes of a cluster said, by number. A value that is made anew each time one of them speaks: so it
-/// is two short lists, and the numbers are the same list as before.
+/// An immutable map from node ID to node state. It is copied on every update, so it uses two short lists and shares
+/// the ID list between copies.
 ///
-/// @param ids in their order
-/// @param all of the same nodes in the same places
+/// @param ids the sorted node IDs
+/// @param all the node states, in the same order
 public record NodePictures(List<NodeId> ids, List<NodePicture> all) {
 
     static final NodePictures NONE = new NodePictures(List.of(), List.of());
@@ -20,7 +20,7 @@ public record NodePictures(List<NodeId> ids, List<NodePicture> all) {
         all = List.copyOf(all);
     }
 
-    /// Null for a node that said nothing.
+    /// Returns null if the node has not reported.
     @Nullable
     NodePicture find(NodeId node) {
         int place = ids.indexOf(node);
@@ -32,7 +32,7 @@ public record NodePictures(List<NodeId> ids, List<NodePicture> all) {
         return known == null ? NodePicture.unknown(node) : known;
     }
 
-    /// In the place of what the same node said before.
+    /// Adds or replaces a node's state.
     NodePictures with(NodePicture said) {
         int place = Collections.binarySearch(ids, said.node());
         List<NodePicture> next = new ArrayList<>(all);

@@ -2,7 +2,7 @@ package io.pgbaton.monitor.fleet;
 
 import java.util.Locale;
 
-/// A number of bytes for a person: `0 B`, `17 kB`, `2.4 MB`, in steps of 1024 as PostgreSQL's `pg_size_pretty`.
+/// Formats a byte count as `0 B`, `17 kB` or `2.4 MB`, in powers of 1024 like PostgreSQL's `pg_size_pretty`.
 public final class SizeText {
 
     private static final String[] UNITS = {"B", "kB", "MB", "GB", "TB"};

@@ -5,9 +5,9 @@ import io.pgbaton.contracts.report.Role;
 import io.pgbaton.contracts.report.ServerState;
 import java.util.Optional;
 
-/// A node's status in the words of repmgr's `cluster show`: a mark (`*` the running primary, blank well, `!` not as
-/// registered, `?` no good answer, `-` failed) and a word. Where an agent knows better than repmgr could
-/// (`rebuilding`, `cloning, 43 %`, `no data`, `other system`), its word follows the mark.
+/// Formats a node's status like repmgr's `cluster show`: a mark followed by text. The marks are `*` (running
+/// primary), blank (healthy), `!` (differs from its registration), `?` (not responding) and `-` (failed). The texts
+/// `rebuilding`, `cloning, 43 %`, `no data` and `other system` have no repmgr equivalent.
 public final class StatusText {
 
     private StatusText() {}

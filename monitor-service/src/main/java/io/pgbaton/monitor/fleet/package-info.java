@@ -1,5 +1,5 @@
-/// The picture in memory: what every node last said and what the views say, folded by cluster. Pure: no clock, no
-/// I/O.
+/// The in-memory state of the fleet, built from views, heartbeats and events, and the finding thresholds that apply
+/// to it. Pure: no clock and no I/O.
 @NullMarked
 package io.pgbaton.monitor.fleet;
 

@@ -15,8 +15,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.util.Optional;
 
-/// Sends a browser with a certificate to the failover service that has the fleet's authority. That looks at the
-/// certificate itself, and sends it back here with a token, which can be passed on.
+/// Redirects a browser with a client certificate to the failover service that holds the CA. That service verifies
+/// the certificate and redirects back with a token, which the monitor can forward.
 @ApplicationScoped
 class CertificateExchange {
 
@@ -38,7 +38,7 @@ class CertificateExchange {
         if (issuer.isEmpty() || host == null || !exchange.request().isSSL()) {
             Problem.of(
                             503,
-                            "this monitor knows nobody who makes tokens of certificates: `pgbaton token create` makes one")
+                            "this monitor has no token issuer configured; create a token with `pgbaton token create`")
                     .end(exchange.response());
             return;
         }
@@ -49,7 +49,7 @@ class CertificateExchange {
                 .end();
     }
 
-    /// The first of its addresses.
+    /// Returns the issuer's first address.
     private static Optional<String> issuer(CredentialsFolder folder) {
         try {
             return Optional.of(Files.readString(folder.issuer())

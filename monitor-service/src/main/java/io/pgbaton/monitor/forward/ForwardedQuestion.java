@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// One request on its way to another service and back. It goes to the first address that answers and is in
-/// order; one that changes something goes on to the next only where nobody can have heard it.
+/// Proxies one request to another service, trying each address until one responds without a server error. A request
+/// that changes state is retried only if the connection failed before it was sent.
 final class ForwardedQuestion {
 
     private static final Duration TO_CONNECT = Duration.ofSeconds(2);
@@ -74,14 +74,15 @@ final class ForwardedQuestion {
                 options.putHeader(name, value);
             }
         }
-        // for the audit, which has one entry: that of the service that does it
+        // The target service writes the only audit entry, so it needs the client's address.
         String client = exchange.request().remoteAddress().hostAddress();
         options.putHeader("Forwarded", "for=\"" + (client.contains(":") ? "[" + client + "]" : client) + "\"");
         token.ifPresent(proof -> options.putHeader(HttpHeaders.AUTHORIZATION, "Bearer " + proof));
         return options;
     }
 
-    /// The path as it was judged, and the query: who asks may write a whole address there.
+    /// Returns the normalized path that was authorized, and the query. The raw URI is not used because a client may
+    /// send an absolute one.
     private String asked() {
         String query = exchange.request().query();
         return exchange.normalizedPath() + (query == null ? "" : "?" + query);
@@ -98,7 +99,7 @@ final class ForwardedQuestion {
                 } else {
                     refuse(
                             504,
-                            "the %s at %s did not answer in time, and may have done it all the same: look first"
+                            "the %s at %s did not respond in time; the request may have succeeded, so check before retrying"
                                     .formatted(service.title(), address));
                 }
             } else if (answered.result().statusCode() >= OUT_OF_ORDER && changesNothing() && !others.isEmpty()) {
@@ -119,7 +120,7 @@ final class ForwardedQuestion {
         if (others.isEmpty()) {
             refuse(
                     502,
-                    "no answer from the %s at %s: %s"
+                    "no response from the %s at %s: %s"
                             .formatted(service.title(), address, why == null ? "unreachable" : why.getMessage()));
         } else {
             ask(others);
@@ -130,7 +131,7 @@ final class ForwardedQuestion {
         Problem.of(status, sentence).end(exchange.response());
     }
 
-    /// As it comes, so that an answer of any length takes no memory.
+    /// Streams the response without buffering it.
     private void passOn(HttpClientResponse answer) {
         HttpServerResponse response = exchange.response().setStatusCode(answer.statusCode());
         for (CharSequence name : ANSWERED) {

@@ -1,6 +1,6 @@
 package io.pgbaton.monitor.forward;
 
-/// Whose routes are answered here, too.
+/// The services whose routes the monitor proxies.
 enum OtherService {
     FAILOVER(
             "failover service",
@@ -19,7 +19,7 @@ enum OtherService {
         return title;
     }
 
-    /// A regular expression.
+    /// Returns a regular expression that matches the service's paths.
     String routes() {
         return routes;
     }

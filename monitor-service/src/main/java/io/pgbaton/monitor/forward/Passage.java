@@ -7,30 +7,30 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/// The way to another service. `hasLogin` tells whether that wants to know who asks, as this one does.
+/// The addresses of a proxied service, and whether it requires authentication.
 record Passage(OtherService service, List<URI> places, boolean hasLogin) {
 
-    /// What stands in the way of who has a token, or has none.
+    /// Returns the error that prevents proxying a request with or without a token, if any.
     Optional<Problem> problem(boolean hasToken) {
         String setting = "pgbaton." + service.name().toLowerCase(Locale.ROOT) + ".url";
         if (places.isEmpty()) {
             return Optional.of(Problem.of(
                     503,
-                    "this monitor does not know where the " + service.title() + " is: set " + setting
-                            + " in its configuration"));
+                    "the address of the " + service.title() + " is not configured: set " + setting
+                            + " in the monitor's configuration"));
         }
         if (hasLogin && !hasToken) {
             return Optional.of(Problem.of(
                     403,
-                    "the " + service.title() + " has to know who asks, and a certificate cannot be passed on: open "
-                            + CertificateExchange.PATH + " here, which gets a token by it, or ask it at "
+                    "the " + service.title() + " requires authentication, and a client certificate cannot be forwarded: open "
+                            + CertificateExchange.PATH + " to exchange the certificate for a token, or send the request directly to "
                             + places.getFirst()));
         }
         return hasToken && !places.stream().allMatch(Passage::isPrivate)
                 ? Optional.of(Problem.of(
                         503,
-                        "others could read your token on its way to the " + service.title() + ": have " + setting
-                                + " begin with https:// in this monitor's configuration"))
+                        "refusing to send your token unencrypted to the " + service.title() + ": set " + setting
+                                + " to an https:// URL in the monitor's configuration"))
                 : Optional.empty();
     }
 

@@ -21,14 +21,14 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 
-/// Answers the routes of the other services by asking them, with the caller's own token: what he may not do
-/// there he may not do here. This service shows no certificate of its own, which would be another's rights, and vouches
-/// for nobody: whoever has its credentials must not be heard in anything that decides.
+/// Proxies the routes of the other services with the caller's own token, so that those services enforce
+/// authorization. The monitor never presents its own certificate or vouches for a caller: stolen monitor
+/// credentials must not allow any influence on failover decisions.
 @ApplicationScoped
 class ServiceForwarder implements RoutesOfOthers {
 
     private static final long MOST_BYTES = 256 * 1024;
-    /// To each address; what is more waits.
+    /// The limit per address. Further requests are queued.
     private static final int MOST_AT_ONCE = 32;
 
     private final HttpClient client;

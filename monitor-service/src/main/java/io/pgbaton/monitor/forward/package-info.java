@@ -1,4 +1,4 @@
-/// The other services under this one's address: a page may ask its own origin only.
+/// Proxies the failover service and the notifier, because the web UI may send requests only to its own origin.
 @NullMarked
 package io.pgbaton.monitor.forward;
 

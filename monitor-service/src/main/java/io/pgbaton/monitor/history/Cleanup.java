@@ -21,8 +21,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 
-/// repmgr's `cluster cleanup`: deletes samples of one cluster, a bounded number in a transaction and for a
-/// bounded time, and tells that and by whom it was done.
+/// Implements repmgr's `cluster cleanup`. It deletes one cluster's samples in bounded batches for a limited time,
+/// and emits an event that names the requester.
 final class Cleanup {
 
     private static final int ROWS_AT_ONCE = 20_000;
@@ -30,8 +30,7 @@ final class Cleanup {
     private static final int STATEMENT_SECONDS = 8;
     private static final String FORMER = "samples_before";
 
-    /// What stands for samples, with its time. There is little of one cluster in each, and an index that finds
-    /// it.
+    /// The rollup tables and their time columns. Each has few rows per cluster and an index to find them.
     private static final Map<String, String> ROLLED_UP = Map.of("lag_by_minute", "since", "lag_by_hour", "since");
 
     private final HistoryDatabase database;
@@ -70,7 +69,7 @@ final class Cleanup {
         return new HistoryCleanup.Done(deleted, complete);
     }
 
-    /// Samples that no index finds go within hours, with their partition.
+    /// Skips unindexed sample partitions, which are dropped within hours anyway.
     private long inAll(Connection connection, String what) throws SQLException {
         long rows = Partitions.isIndexed(connection, now) ? one(connection, what, "samples", SampleTable.TIME) : 0;
         for (Map.Entry<String, String> table : ROLLED_UP.entrySet()) {

@@ -14,22 +14,23 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Makes samples of heartbeats: a standby's needs the primary's position, so the last one of each cluster is
-/// kept. Memory is bounded by the number of clusters. Pure: one thread, in the order of the topic.
+/// Converts heartbeats to lag samples. A standby's sample needs the primary's WAL position, so the latest one is
+/// kept for each cluster. It performs no I/O and must be called by one thread in topic order.
 public final class HeartbeatSampler {
 
     private static final Duration LONGEST_LAG = Duration.ofDays(36_500);
 
     private final Map<ClusterId, Known> clusters = new HashMap<>();
 
-    /// What moves is a plain number: the garbage collector has nothing to move for it.
+    /// The position is a mutable primitive to avoid an allocation per heartbeat.
     private static final class Known {
         private Term term = Term.NONE;
         private @Nullable NodeId primary;
         private long written;
     }
 
-    /// `at` is the broker's time of the record: the same however often it is read again.
+    /// Returns the sample for a standby's heartbeat. `at` is the broker's timestamp, which is stable when the
+    /// record is read again.
     public Optional<Sample> sample(Heartbeat heartbeat, Instant at) {
         Known known = clusters.computeIfAbsent(heartbeat.cluster(), _ -> new Known());
         if (heartbeat.servesAs(Role.PRIMARY)) {
@@ -70,7 +71,8 @@ public final class HeartbeatSampler {
         return replication == null ? null : replication.upstream();
     }
 
-    /// Before the first heartbeat of a primary: what the standby itself heard its upstream had written.
+    /// Derives the upstream's position from the standby's reported lag, for use before the primary's first
+    /// heartbeat.
     private static @Nullable Lsn byOwnLag(Heartbeat heartbeat, Heartbeat.Wal wal) {
         Heartbeat.Replication replication = heartbeat.server().replication();
         if (replication == null || replication.lagBytes() == null || wal.replayed() == null) {
@@ -79,8 +81,8 @@ public final class HeartbeatSampler {
         return new Lsn(wal.replayed().bytes() + replication.lagBytes());
     }
 
-    /// After a restart PostgreSQL says it received the beginning of the segment, which may be behind what it
-    /// replayed.
+    /// After a restart, PostgreSQL reports the start of the segment as the received position, which may be behind
+    /// the replayed position.
     private static @Nullable Lsn received(Heartbeat.Wal wal) {
         if (wal.received() == null || wal.replayed() == null) {
             return wal.received() == null ? wal.replayed() : wal.received();
@@ -88,7 +90,7 @@ public final class HeartbeatSampler {
         return Lsn.furthest(wal.received(), wal.replayed());
     }
 
-    /// Null where it is not known, and where somebody says what no table holds.
+    /// Returns the time of the last replayed commit, or null if the lag is unknown or out of range.
     private static @Nullable Instant applied(Heartbeat heartbeat, Instant at) {
         Heartbeat.Replication replication = heartbeat.server().replication();
         Long lag = replication == null ? null : replication.lagMillis();

@@ -30,7 +30,7 @@ import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The history as the rest of the service knows it: two tables to write and to read.
+/// The facade for reading and writing the history database.
 @ApplicationScoped
 public class History {
 
@@ -65,32 +65,34 @@ public class History {
         return added;
     }
 
-    /// The database does not answer. The message is a line for a person.
+    /// Thrown when the history database is unavailable. The message is suitable for users.
     public static final class Unavailable extends Exception {
         private static final long serialVersionUID = 1;
 
         public Unavailable(SQLException cause) {
-            super("the history database does not answer: " + HistoryDatabase.oneLine(cause), cause);
+            super("the history database is unavailable: " + HistoryDatabase.oneLine(cause), cause);
         }
     }
 
-    /// Waits for the database. False when another monitor has stored what was `read`: then reading begins anew.
+    /// Stores samples, blocking while the database is unavailable. Returns false if another monitor has already
+    /// stored these offsets; the caller must then reload its position.
     public boolean storeSamples(List<Sample> rows, StoredUpTo.Span read) throws InterruptedException {
         return samples.store(rows, read);
     }
 
-    /// The same for events.
+    /// Stores events in the same way as [#storeSamples].
     public boolean storeEvents(List<ClusterEvent> rows, StoredUpTo.Span read) throws InterruptedException {
         return events.store(rows, read);
     }
 
-    /// The next offset of each partition of a topic that is stored at all.
+    /// Returns the next offset to store for each partition that has stored records.
     public Map<Integer, Long> storedUpTo(String topic) throws Unavailable {
         return read(connection -> StoredUpTo.read(connection, topic));
     }
 
-    /// The key under which the offsets of this topic ID are stored, for [#storedUpTo] and [StoredUpTo.Span].
-    /// `reaches` checks whether the topic is long enough for offsets that were stored without a topic ID.
+    /// Returns the key under which the offsets of this topic ID are stored, for [#storedUpTo] and
+    /// [StoredUpTo.Span]. `reaches` checks whether the topic is long enough for offsets that were stored without a
+    /// topic ID.
     public String positionKey(String topic, String topicId, Predicate<Map<Integer, Long>> reaches) throws Unavailable {
         Optional<String> known = read(connection -> TopicLogTable.find(connection, topic, topicId));
         if (known.isPresent()) {
@@ -108,32 +110,33 @@ public class History {
         return key;
     }
 
-    /// From `from` on and before `to`.
+    /// A time range from `from` (inclusive) to `to` (exclusive).
     public record Period(Instant from, Instant to) {}
 
-    /// The newest `limit` samples of the period, oldest first.
+    /// Returns the newest `limit` samples of the period, oldest first.
     public List<HistorySample> samples(ClusterId cluster, Optional<NodeId> standby, Period period, int limit)
             throws Unavailable {
         SampleTable.Range range = new SampleTable.Range(cluster, standby, period.from(), period.to(), limit);
         return read(connection -> SampleTable.read(connection, range));
     }
 
-    /// Newest first. Does not wait for a database that did not answer a moment ago.
+    /// Returns matching events, newest first. Fails immediately if the database was unreachable a moment ago.
     public List<ClusterEvent> events(EventFilter filter) throws Unavailable {
         if (database.failedLately()) {
-            throw new Unavailable(new SQLException("it did not a moment ago"));
+            throw new Unavailable(new SQLException("the last connection attempt failed"));
         }
         return read(connection -> EventTable.read(connection, filter));
     }
 
-    /// The audit after a position, oldest first; without one, newest first.
+    /// Returns audit entries after a position, oldest first. Without a position, returns the newest first.
     public List<AuditEntry> audit(OptionalLong after, int limit) throws Unavailable {
         return read(connection -> after.isPresent()
                 ? AuditTable.after(connection, after.getAsLong(), limit)
                 : AuditTable.newest(connection, limit));
     }
 
-    /// Deletes samples, for some seconds at most; an event tells when it is complete. `term` is the cluster's.
+    /// Deletes samples for a few seconds at most, and emits an event when the cleanup is complete. `term` is the
+    /// cluster's current term.
     public HistoryCleanup.Done cleanUp(HistoryCleanup wanted, Term term, Instant now) throws Unavailable {
         try {
             return new Cleanup(database, wanted, now).run(term);

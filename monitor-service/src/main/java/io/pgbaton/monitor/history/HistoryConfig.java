@@ -4,22 +4,24 @@ import io.smallrye.config.ConfigMapping;
 import io.smallrye.config.WithDefault;
 import java.time.Duration;
 
-/// How long the history is kept, as `pgbaton.history.…`.
+/// The retention settings under `pgbaton.history`.
 @ConfigMapping(prefix = "pgbaton.history")
 public interface HistoryConfig {
 
-    /// Each sample. Kafka has them for an hour: less would lose what waits there for the database.
+    /// How long to keep raw samples. Kafka retains heartbeats for an hour, so a shorter period would drop samples
+    /// that are stored after a database outage.
     @WithDefault("6h")
     Duration keepSamples();
 
-    /// One row a minute.
+    /// How long to keep the per-minute rollups.
     @WithDefault("30d")
     Duration keep();
 
-    /// One row an hour.
+    /// How long to keep the hourly rollups.
     @WithDefault("400d")
     Duration keepHours();
 
+    /// How long to keep events.
     @WithDefault("730d")
     Duration keepEvents();
 }

@@ -4,7 +4,7 @@ import io.pgbaton.monitor.history.keep.Partitions;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
 
-/// What writers and housekeeping have in common.
+/// Provides the partition manager that the writers and housekeeping share.
 final class HistoryTables {
 
     private HistoryTables() {}

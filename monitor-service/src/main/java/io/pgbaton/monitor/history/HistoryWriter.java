@@ -18,9 +18,8 @@ import java.util.stream.LongStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Stores batches of rows in one table together with how far the bus was read for them, and does not give up
-/// while the database is down: whoever hands in a batch waits, so the rows that wait are those in Kafka and not
-/// in memory.
+/// Stores batches of rows in one table together with their Kafka offsets. It blocks and retries while the database
+/// is down, so the backlog stays in Kafka instead of in memory.
 public final class HistoryWriter<T> {
 
     private static final Logger LOG = LoggerFactory.getLogger(HistoryWriter.class);
@@ -30,13 +29,13 @@ public final class HistoryWriter<T> {
     private static final long YEAR_10000_SECONDS = 253_402_300_800L;
     private static final long OVERTAKEN = -1;
 
-    /// Writes rows in a transaction that is under way, and answers how many were new.
+    /// Writes rows in the current transaction and returns the number of new rows.
     @FunctionalInterface
     public interface Rows<T> {
         long write(Connection connection, List<T> rows) throws SQLException;
     }
 
-    /// Where the rows go, by what time, and how. `name` is for metrics.
+    /// The destination table, its partitioning timestamp and its row writer. `name` is the metric tag.
     public record Target<T>(String name, TimedTable table, Function<T, Instant> time, Rows<T> rows) {}
 
     private final HistoryDatabase database;
@@ -60,29 +59,29 @@ public final class HistoryWriter<T> {
 
     private static Counter rows(MeterRegistry metrics, String table, String result) {
         return Counter.builder("pgbaton.history.rows")
-                .description("Rows handed to the history database; a repeated row is not counted")
+                .description("Rows written to the history database, excluding duplicates")
                 .tag("table", table)
                 .tag("result", result)
                 .register(metrics);
     }
 
-    /// Returns when all rows are in; false when another reader had stored them, and none is. Ends otherwise
-    /// only by interruption, when the service stops.
+    /// Blocks until all rows are stored. Returns false, storing nothing, if another monitor has already stored
+    /// them. It is interrupted only at shutdown.
     public boolean store(List<T> rows, StoredUpTo.Span read) throws InterruptedException {
         Duration pause = FIRST_PAUSE;
         while (true) {
             try {
                 return attempt(rows, read);
             } catch (SQLException e) {
-                LOG.debug("{} rows wait: {}", rows.size(), HistoryDatabase.oneLine(e));
+                LOG.debug("Failed to store {} rows; will retry: {}", rows.size(), HistoryDatabase.oneLine(e));
                 Thread.sleep(pause);
                 pause = pause.multipliedBy(2).compareTo(LONGEST_PAUSE) < 0 ? pause.multipliedBy(2) : LONGEST_PAUSE;
             }
         }
     }
 
-    /// At first without a look at the rows, which may be made while they are written: partitions are there ahead of
-    /// time, and hardly ever is a row refused.
+    /// Tries a fast path first that does not inspect the rows, so that they can be decoded while they are written.
+    /// Partitions normally exist already, and rows are rarely rejected.
     private boolean attempt(List<T> rows, StoredUpTo.Span read) throws SQLException {
         try {
             return commit(rows, read, target.rows());
@@ -127,7 +126,7 @@ public final class HistoryWriter<T> {
         }
     }
 
-    /// When PostgreSQL refuses a row, the others must not wait behind it for ever.
+    /// Bisects the batch to skip rows that PostgreSQL rejects, so that they do not block the others.
     private long write(Connection connection, List<T> rows) throws SQLException {
         Savepoint before = connection.setSavepoint();
         try {
@@ -141,7 +140,7 @@ public final class HistoryWriter<T> {
             connection.rollback(before);
             if (rows.size() == 1) {
                 refused.increment();
-                LOG.error("left out of the history: {}: {}", shortened(rows.getFirst()), HistoryDatabase.oneLine(e));
+                LOG.error("Failed to store a row in the history database; skipping {}: {}", shortened(rows.getFirst()), HistoryDatabase.oneLine(e));
                 return 0;
             }
         }

@@ -17,8 +17,8 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// What happens to the history by the clock: the register of nodes follows the picture, samples are rolled
-/// up, partitions come and go.
+/// Runs the periodic tasks of the history database: syncing the node table, rolling up samples, and creating and
+/// dropping partitions.
 @ApplicationScoped
 class Housekeeping {
 
@@ -58,7 +58,7 @@ class Housekeeping {
         Future<?> _ = clock.scheduleWithFixedDelay(() -> quietly(chore), 1, unit.toSeconds(time), TimeUnit.SECONDS);
     }
 
-    /// Of a large fleet not every second: to look at all of it takes a while.
+    /// Runs less often for a large fleet, which takes longer to scan.
     private void register() throws SQLException {
         seconds++;
         if (seconds % (1 + fleet.names().size() / CLUSTERS_A_SECOND) == 0) {
@@ -66,7 +66,7 @@ class Housekeeping {
         }
     }
 
-    /// The newest first. What is left after a while goes next time, so that the other chores have their turn.
+    /// Rolls up the newest periods first, and stops after a time limit so that other tasks can run.
     private void rollUp() throws SQLException {
         long until = System.nanoTime() + LONGEST_ROLL_UP.toNanos();
         boolean more = true;
@@ -83,14 +83,14 @@ class Housekeeping {
         void run() throws SQLException;
     }
 
-    /// A database that is down is said by [HistoryDatabase]; the chore is done again next time.
+    /// [HistoryDatabase] logs database outages, and the task is retried on its next run.
     private static void quietly(Chore chore) {
         try {
             chore.run();
         } catch (SQLException e) {
-            LOG.debug("put off: {}", e.getMessage());
+            LOG.debug("Failed to run history maintenance; will retry: {}", e.getMessage());
         } catch (RuntimeException e) {
-            LOG.error("housekeeping of the history failed and goes on", e);
+            LOG.error("Failed to run history maintenance; will retry", e);
         }
     }
 }

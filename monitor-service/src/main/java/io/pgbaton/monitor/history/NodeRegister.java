@@ -11,8 +11,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Keeps `repmgr.nodes` as the picture is: writes the clusters whose rows differ from what it wrote last. After an
-/// outage of the database the difference is larger, that is all.
+/// Keeps `repmgr.nodes` in sync with the fleet state. It writes only the clusters that changed since the last
+/// successful write, so a database outage needs no special handling.
 public final class NodeRegister {
 
     private final HistoryDatabase database;
@@ -27,7 +27,7 @@ public final class NodeRegister {
         for (ClusterNow now : fleet) {
             ClusterId cluster = now.picture().cluster();
             List<NodeRow> rows = NodeRow.of(now);
-            // without a view nothing is known of the cluster's nodes: that is not the same as having none
+            // Without a view, the membership is unknown rather than empty.
             if (now.view().version() > 0 && !rows.equals(written.get(cluster))) {
                 changed.add(new NodeTable.ClusterRows(cluster, rows));
             }

@@ -16,11 +16,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/// Makes the next partitions of each table before anybody needs them, and drops those that are too old.
+/// Creates each table's next partitions in advance and drops expired ones.
 final class Retention {
 
     private static final Duration SHORTEST = Duration.ofHours(2);
-    /// One node that names a shorter interval does not make a fleet large.
+    /// A lower bound, so that one node with a tiny heartbeat interval cannot inflate the estimated sample rate.
     private static final long SHORTEST_INTERVAL_MILLIS = 50;
 
     private final HistoryDatabase database;
@@ -43,7 +43,7 @@ final class Retention {
         keep.forEach((table, duration) -> {
             if (duration.compareTo(SHORTEST) < 0) {
                 throw new IllegalArgumentException(
-                        "repmgr." + table.relation() + " is to be kept for " + duration + ": it must be 2h or more");
+                        "invalid retention for repmgr." + table.relation() + ": " + duration + " is below the minimum of 2h");
             }
         });
         return keep;
@@ -69,7 +69,7 @@ final class Retention {
         partitions.note(next);
     }
 
-    /// Has the partitions ready for as many samples as the standbys of this fleet give.
+    /// Drops the per-cluster index of the sample partitions if the fleet produces too many samples to maintain it.
     void expect(List<ClusterNow> fleet, Instant now) throws SQLException {
         double aSecond = fleet.stream()
                 .flatMap(cluster -> cluster.picture().nodes().all().stream())
@@ -82,7 +82,7 @@ final class Retention {
             return;
         }
         TimedTable.Slice current = TimedTable.SAMPLES.at(now);
-        // the hour before gets what the bus still has
+        // The previous hour still receives the backlog from Kafka.
         for (TimedTable.Slice hour : List.of(current.next(), current, current.previous())) {
             database.transact(connection -> {
                 Partitions.dropIndex(connection, hour);
@@ -91,8 +91,8 @@ final class Retention {
         }
     }
 
-    /// `own` is the time here. The database's counts when it is earlier: one clock that is years ahead must not take
-    /// the history with it.
+    /// Drops expired partitions. It uses the earlier of the local time and the database's time, so that one clock
+    /// that is far ahead cannot delete the history.
     void drop(Instant own) throws SQLException {
         Instant there = database.transact(Retention::timeThere);
         Instant now = there.isBefore(own) ? there : own;

@@ -17,8 +17,8 @@ import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// Fills `repmgr.server_samples` out of the picture: one row a server each five minutes. Who has not described
-/// itself yet follows when it has; what another monitor wrote stays.
+/// Writes one row per server to `repmgr.server_samples` every five minutes. A server is added as soon as it reports
+/// its vitals, and rows written by another monitor are kept.
 final class ServerSamples {
 
     private static final long PERIOD_SECONDS = 300;

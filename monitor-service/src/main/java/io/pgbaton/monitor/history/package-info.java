@@ -1,5 +1,5 @@
-/// Heartbeats and events into PostgreSQL, in bulk, and out again; catches up after an outage, and keeps the
-/// history's size.
+/// Stores heartbeats and events in PostgreSQL in bulk, queries them, catches up after outages and enforces
+/// retention.
 @NullMarked
 package io.pgbaton.monitor.history;
 

@@ -6,7 +6,8 @@ import org.eclipse.microprofile.health.HealthCheck;
 import org.eclipse.microprofile.health.HealthCheckResponse;
 import org.eclipse.microprofile.health.Readiness;
 
-/// Ready while the picture is that of the bus. The history is only told of: without it the live picture is whole.
+/// Reports the monitor as ready while its state is current with Kafka. The history database's status is
+/// informational, because the live state does not depend on it.
 @Readiness
 @ApplicationScoped
 class BusHealth implements HealthCheck {

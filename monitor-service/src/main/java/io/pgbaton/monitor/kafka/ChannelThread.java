@@ -4,8 +4,8 @@ import io.smallrye.mutiny.Uni;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-/// The one thread on which a channel's batches are taken, in their order. It may wait as long as it has to: the event
-/// loops, which answer HTTP as well, go on.
+/// A dedicated thread that processes one channel's batches in order. It may block without affecting the event
+/// loops, which also serve HTTP.
 final class ChannelThread {
 
     private final ExecutorService thread;
@@ -15,24 +15,24 @@ final class ChannelThread {
                 Thread.ofPlatform().name(channel).daemon().factory());
     }
 
-    /// What is done with a batch.
+    /// The processing of one batch.
     @FunctionalInterface
     interface Work {
         void run() throws InterruptedException;
     }
 
-    /// The batch is acknowledged when this is done.
+    /// Runs the work on this thread. The batch is acknowledged when the result completes.
     Uni<Void> take(Work work) {
         return Uni.createFrom().voidItem().emitOn(thread).onItem().invoke(() -> {
             try {
                 work.run();
             } catch (InterruptedException e) {
-                throw new IllegalStateException("the service ends", e);
+                throw new IllegalStateException("Interrupted by service shutdown", e);
             }
         });
     }
 
-    /// Whoever waits is interrupted.
+    /// Stops the thread and interrupts any blocked work.
     void end() {
         thread.shutdownNow();
     }

@@ -12,8 +12,8 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
-/// Bytes into records of one kind. What is unknown, malformed or misplaced (rule D1) is counted
-/// and left out, never thrown.
+/// Decodes Kafka records of one type. Unknown, malformed and misplaced records (rule D1) are counted and skipped;
+/// they never cause an exception.
 final class Decoder<T> {
 
     private final Class<T> type;
@@ -34,14 +34,14 @@ final class Decoder<T> {
 
     private static Counter counter(MeterRegistry metrics, Topic topic, String reader, String result) {
         return Counter.builder("pgbaton.records")
-                .description("Records read from the bus")
+                .description("Records read from Kafka")
                 .tag("topic", topic.topicName())
                 .tag("reader", reader + topic.name().toLowerCase(Locale.ROOT))
                 .tag("result", result)
                 .register(metrics);
     }
 
-    /// When the broker took it: the same however often it is read.
+    /// Returns the broker's timestamp, which is stable when the record is read again.
     static Instant stamped(ConsumerRecord<byte[], byte[]> entry) {
         return Instant.ofEpochMilli(entry.timestamp());
     }
@@ -53,7 +53,8 @@ final class Decoder<T> {
         });
     }
 
-    /// What `use` makes of it. A record that breaks whoever uses it is malformed too: nobody behind it has to wait.
+    /// Decodes a record and applies the handler. If the handler throws, the record is counted as malformed so that
+    /// it does not block later records.
     <R> Optional<R> make(ConsumerRecord<byte[], byte[]> entry, Function<T, Optional<R>> use) {
         try {
             return read(entry).flatMap(use);
@@ -88,7 +89,7 @@ final class Decoder<T> {
     }
 
     private void complain(String kind, ConsumerRecord<byte[], byte[]> entry, String why) {
-        complaints.accept("skipped a %s record at %s/%d offset %d: %s"
+        complaints.accept("Skipped a %s record at %s/%d offset %d: %s"
                 .formatted(kind, entry.topic(), entry.partition(), entry.offset(), why));
     }
 }

@@ -6,23 +6,22 @@ import jakarta.enterprise.event.Observes;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Says at the start for about how many clusters the heap is good: an estimate, which `./bench fleet` can be held
-/// against.
+/// Logs at startup how many clusters the heap can hold. `./bench fleet` can verify the estimate.
 @ApplicationScoped
 class HeapReach {
 
     private static final Logger LOG = LoggerFactory.getLogger(HeapReach.class);
 
     private static final long MIB = 1 << 20;
-    /// The service itself, with a batch in each channel's hands.
+    /// The service itself, with one batch in flight per channel.
     private static final long ALONE = 160 * MIB;
-    /// Three nodes, with their metrics, and room to make new pictures of them.
+    /// Three nodes with their metrics, plus headroom for snapshots.
     private static final long A_CLUSTER = 64 * 1024;
 
     void begin(@Observes StartupEvent started) {
         long heap = Runtime.getRuntime().maxMemory();
         LOG.info(
-                "a heap of {} MiB is good for about {} clusters of three nodes; PGBATON_JAVA_OPTS=-Xmx… gives it more",
+                "The {} MiB heap supports about {} three-node clusters; set PGBATON_JAVA_OPTS=-Xmx… to increase it",
                 heap / MIB,
                 clusters(heap));
     }

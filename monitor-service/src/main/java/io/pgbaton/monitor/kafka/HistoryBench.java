@@ -47,18 +47,18 @@ import org.apache.kafka.common.record.TimestampType;
 import org.flywaydb.core.Flyway;
 import org.postgresql.PGConnection;
 
-/// How fast samples go into a real PostgreSQL, beside a bare COPY of the same rows into the same kind of table:
-/// `HistoryBench JDBC-URL [ROWS [SECONDS]]`, for `./bench copy`. Prints one line of JSON.
+/// Compares the rate at which the monitor stores samples in PostgreSQL with a bare COPY of the same rows. `./bench
+/// copy` runs it as `HistoryBench JDBC-URL [ROWS [SECONDS]]`, and it prints one line of JSON.
 ///
-/// The service's way is measured from the bytes as Kafka hands them over: JSON read, folded, copied and committed
-/// in batches as large as one poll. Use a database of its own: the schema `repmgr` in it is emptied.
+/// The measurement starts from raw Kafka records and includes parsing, sampling, COPY and commit, in batches of one
+/// poll. Use a dedicated database, because tables in its `repmgr` schema are truncated.
 public final class HistoryBench {
 
     private static final int BATCH = 10_000;
     private static final int CLUSTERS = 1_000;
     private static final int STANDBYS = 2;
     private static final int WARM_UP_ROWS = 100_000;
-    /// Each takes a second or two, and one may take twice as long as the next.
+    /// Each round takes one or two seconds and can vary by a factor of two.
     private static final int TURNS = 5;
 
     private static final String PARTITION = "samples_of_bench";
@@ -118,7 +118,7 @@ public final class HistoryBench {
         return Arrays.stream(figures).sorted().toArray()[figures.length / 2];
     }
 
-    /// With all that `fold` remembers, which is what could grow.
+    /// Measures the heap including the sampler's state, which is what could grow.
     private static long heapInUse(HeartbeatSampler fold) {
         try {
             MemoryMXBean memory = ManagementFactory.getMemoryMXBean();
@@ -129,13 +129,13 @@ public final class HistoryBench {
         }
     }
 
-    /// One for all rows, as a large fleet has them: without an index by cluster.
+    /// Creates one partition without an index by cluster, as used for a large fleet.
     private void makePartition() throws SQLException {
         execute("SELECT repmgr.add_partition('samples', '%s', '%s', '%s')"
                 .formatted(PARTITION, at(0), at(Integer.MAX_VALUE)));
     }
 
-    /// Seconds. One COPY of rows that were made before.
+    /// Returns the seconds taken by one COPY of pre-encoded rows.
     private double bareCopy(int rows) throws SQLException, IOException {
         execute("DROP TABLE IF EXISTS repmgr.bare_copy");
         execute("CREATE TABLE repmgr.bare_copy (LIKE repmgr." + PARTITION + " INCLUDING ALL)");
@@ -156,7 +156,7 @@ public final class HistoryBench {
         return seconds;
     }
 
-    /// Seconds. The bytes of a batch are made outside the measured time, as Kafka would have them.
+    /// Returns the seconds taken by the monitor's write path, excluding the time to build the Kafka records.
     private double serviceWay(HeartbeatSampler fold, int from, int rows) throws SQLException, InterruptedException {
         execute("TRUNCATE repmgr.samples, repmgr.rollups_due, repmgr.positions");
         Decoder<Report> reports =
@@ -196,8 +196,8 @@ public final class HistoryBench {
         }
     }
 
-    /// Kafka's client copies the records out of what it fetched one partition after the other: so they stand in
-    /// memory in the order in which they are read.
+    /// Allocates the records partition by partition, like the Kafka client, so that their memory order matches the
+    /// read order.
     private static ConsumerRecords<byte[], byte[]> polled(int from, int to) {
         Map<Integer, List<Fetched>> fetched =
                 IntStream.range(from, to).mapToObj(Fetched::of).collect(Collectors.groupingBy(Fetched::partition));

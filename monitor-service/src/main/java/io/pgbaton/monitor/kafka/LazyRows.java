@@ -8,8 +8,8 @@ import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.function.Function;
 
-/// Rows that are made of records when they are first asked for, each once and in their order: so the database writes
-/// the first ones while the others are read. Who asks how many there are has all of them made. For one thread.
+/// A list that decodes records on first access, in order, so that the database can write the first rows while the
+/// rest are decoded. [#size] decodes all of them. Not thread-safe.
 final class LazyRows<R, T> extends AbstractList<T> {
 
     private final Iterator<R> records;

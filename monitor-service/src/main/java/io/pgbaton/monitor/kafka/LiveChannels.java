@@ -15,7 +15,7 @@ import org.eclipse.microprofile.reactive.messaging.Incoming;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// What the picture is made of. Each monitor reads all of it, from near the end on, and keeps no position.
+/// Feeds the in-memory fleet state from Kafka. Every monitor reads all partitions and commits no offsets.
 @ApplicationScoped
 class LiveChannels {
 
@@ -37,7 +37,7 @@ class LiveChannels {
     LiveChannels(LiveFleet fleet, MeterRegistry metrics) {
         this.fleet = fleet;
         this.views = new Decoder<>(Topic.VIEWS, LIVE, ClusterView.class, metrics, LOG::warn);
-        // what is malformed is said by the reader that stores it
+        // The history channels log malformed records.
         this.reports = new Decoder<>(Topic.HEARTBEATS, LIVE, Report.class, metrics, _ -> {});
         this.events = new Decoder<>(Topic.EVENTS, LIVE, ClusterEvent.class, metrics, _ -> {});
     }

@@ -23,7 +23,7 @@ import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Whether the channels read the bus, and the one line that says so while they do not.
+/// Tracks whether the channels are consuming from Kafka, and logs a rate-limited warning while they are not.
 @ApplicationScoped
 public class ReaderStatus implements ChannelWatch {
 
@@ -44,7 +44,7 @@ public class ReaderStatus implements ChannelWatch {
     /// By channel: the ID of the topic that its consumer was opened on.
     private final Map<String, String> topicIds = new ConcurrentHashMap<>();
 
-    /// Other monitors have all partitions of these.
+    /// Channels whose partitions are all assigned to other monitors.
     private final Set<String> idle = ConcurrentHashMap.newKeySet();
     private final AtomicLong lastSaid = new AtomicLong(System.nanoTime() - QUIET_NANOS);
 
@@ -57,7 +57,7 @@ public class ReaderStatus implements ChannelWatch {
         this.fleet = fleet;
         Gauge.builder("pgbaton.history.behind", this, ReaderStatus::secondsBehindOrNone)
                 .baseUnit("seconds")
-                .description("how long ago all that was on the bus stood in the history")
+                .description("Time since the history database was last caught up with Kafka")
                 .register(metrics);
         bus.warning(KAFKA + ".").ifPresent(LOG::warn);
     }
@@ -68,7 +68,7 @@ public class ReaderStatus implements ChannelWatch {
         if (channel.equals(LiveChannels.VIEWS) && before != null && !before.equals(topicId)) {
             LOG.warn(
                     "Topic {} is a new log (topic ID {}, was {}). Clusters are reported as view_missing until the"
-                            + " failover service restores their views. See docs/kafka-outage.md.",
+                            + " failover service restores their views. See docs/troubleshooting/kafka-outage.md.",
                     Topic.VIEWS.topicName(),
                     topicId,
                     before);
@@ -88,7 +88,7 @@ public class ReaderStatus implements ChannelWatch {
         } else {
             idle.remove(channel);
         }
-        LOG.info("{} reads {} partitions of Kafka at {}", channel, partitions, bus.bootstrapServers());
+        LOG.info("Channel {} is reading {} partitions from Kafka at {}", channel, partitions, bus.bootstrapServers());
     }
 
     @Override
@@ -98,11 +98,11 @@ public class ReaderStatus implements ChannelWatch {
             fleet.markViewsLost();
         }
         if (why instanceof TopicReplacedException) {
-            LOG.debug("{} reopens: {}", channel, why.getMessage());
+            LOG.debug("Reopening channel {}: {}", channel, why.getMessage());
         } else if (why instanceof KafkaException) {
-            sayNowAndThen("waiting for Kafka at %s: %s".formatted(bus.bootstrapServers(), BusProblem.of(why)));
+            sayNowAndThen("Waiting for Kafka at %s: %s".formatted(bus.bootstrapServers(), BusProblem.of(why)));
         } else {
-            LOG.warn("{} begins anew: {}", channel, why.getMessage());
+            LOG.warn("Channel {} failed and is restarting: {}", channel, why.getMessage());
         }
     }
 
@@ -115,13 +115,14 @@ public class ReaderStatus implements ChannelWatch {
         }
     }
 
-    /// All that makes the live picture is read, and the picture shows the fleet as it is. The history is only told of.
+    /// Whether all live channels are consuming and the fleet state is current. The history channels do not affect
+    /// the result.
     public boolean isWhole() {
         return reading.containsAll(LIVE.keySet()) && fleet.isCurrent();
     }
 
-    /// How long ago all stood in the history that was on the bus; -1 when it never did since the start, 0 when all
-    /// of it is for other monitors to write.
+    /// Returns the seconds since the history database was last caught up with Kafka: -1 if it has not caught up
+    /// since startup, and 0 if other monitors own all partitions.
     long historySecondsBehind() {
         return Set.of(StoredChannels.HEARTBEATS, StoredChannels.EVENTS).stream()
                 .filter(channel -> !idle.contains(channel))

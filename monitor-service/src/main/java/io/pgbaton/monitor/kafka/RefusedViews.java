@@ -7,7 +7,8 @@ import io.quarkus.runtime.StartupEvent;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Observes;
 
-/// Has forged views told of, which nobody else reads. Of all other topics the failover service tells.
+/// Reports views with invalid signatures, because only the monitor reads that topic. The failover service reports
+/// them for all other topics.
 @ApplicationScoped
 class RefusedViews {
 

@@ -30,9 +30,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// What goes into the history. Monitors share the partitions by a consumer group, which only says who reads: from
-/// where, and that nothing is stored twice, is the database's to say. A batch is acknowledged when its rows are
-/// committed; no other one is read meanwhile, so what the database misses waits in Kafka and not here.
+/// Feeds the history database from Kafka. A consumer group assigns partitions to monitors, while the database holds
+/// the offsets and prevents duplicates. The next batch is read only after the previous one is committed, so during
+/// a database outage the backlog stays in Kafka.
 @ApplicationScoped
 @Identifier(StoredChannels.LISTENER)
 class StoredChannels implements KafkaConsumerRebalanceListener {
@@ -79,8 +79,8 @@ class StoredChannels implements KafkaConsumerRebalanceListener {
                 history::storeEvents);
     }
 
-    /// Nothing is stored of what a node says of itself now and then, which takes longer to read than all its
-    /// heartbeats.
+    /// Detects node descriptions without parsing them. They are not stored, and parsing them would cost more than
+    /// parsing all heartbeats.
     private static boolean isDescription(byte @Nullable [] value) {
         return value != null
                 && value.length > DESCRIPTION.length

@@ -53,13 +53,13 @@ final class StoredLog<T> {
         log.stored.place(consumer, assigned);
     }
 
-    /// For rows that the database deduplicates.
+    /// Stores rows that the database deduplicates.
     void take(ConsumerRecords<byte[], byte[]> batch) throws InterruptedException {
         Objects.requireNonNull(current).stored.take(batch);
     }
 
-    /// For rows that only the offsets deduplicate. A consumer follows a replaced topic silently, so the batch may
-    /// already come from the new log. It would then be stored a second time when that log is read from its
+    /// Stores rows that only the offsets deduplicate. A consumer follows a replaced topic silently, so the batch
+    /// may already come from the new log. It would then be stored a second time when that log is read from its
     /// beginning.
     void verifyAndTake(ConsumerRecords<byte[], byte[]> batch) throws InterruptedException {
         Log log = Objects.requireNonNull(current);

@@ -22,15 +22,14 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.common.TopicPartition;
 
-/// Stores a topic in the history. Rows and positions are one transaction, so that each record is stored once, however
-/// often it is read and by whom.
+/// Stores a topic in the history database exactly once, by committing rows and offsets in one transaction.
 ///
-/// What holds it together: a partition is never read from beyond where it is stored up to, and from there on without a
-/// gap. What comes before that place is passed over.
+/// The invariant is that a partition is read without gaps, starting at or before its stored offset. Records before
+/// that offset are skipped.
 final class StoredTopic<T> {
 
     private static final long NOTHING = -1;
-    /// Less is read and passed over sooner than a client begins anew.
+    /// Skipping up to this many records is faster than restarting the consumer.
     private static final long FAR = 100_000;
 
     private static final Duration PATIENCE = Duration.ofSeconds(3);
@@ -39,16 +38,16 @@ final class StoredTopic<T> {
     private final Positions history;
     private final Function<ConsumerRecord<byte[], byte[]>, Optional<T>> read;
     private final Store<T> store;
-    /// By partition, as this monitor last heard or made it.
+    /// The stored offset of each partition, as last read or written by this monitor.
     private final Map<Integer, Long> storedUpTo = new ConcurrentHashMap<>();
     private final ExecutorService asking = Executors.newVirtualThreadPerTaskExecutor();
 
-    /// False when somebody else has stored some of what was read.
+    /// Stores a batch. Returns false if another monitor has already stored part of it.
     interface Store<T> {
         boolean all(List<T> rows, Span span) throws InterruptedException;
     }
 
-    /// The next offset of each partition of a topic that is stored at all.
+    /// Returns the next offset to store for each partition that has stored records.
     interface Positions {
         Map<Integer, Long> storedUpTo(String topic) throws History.Unavailable;
     }
@@ -59,9 +58,9 @@ final class StoredTopic<T> {
         this.store = store;
     }
 
-    /// Puts the consumer where the database says that these partitions go on. While it does not answer they
-    /// begin where an earlier version noted it in Kafka, or with the oldest record. Called while the group
-    /// waits: it must not take long.
+    /// Seeks to the offsets stored in the database. If the database is unavailable, the consumer starts at the
+    /// offsets that an earlier version committed to Kafka, or at the oldest record. This runs during a rebalance
+    /// and must return quickly.
     void place(Consumer<?, ?> consumer, Collection<TopicPartition> assigned) {
         assigned.forEach(log -> storedUpTo.remove(log.partition()));
         if (assigned.isEmpty()) {
@@ -91,8 +90,8 @@ final class StoredTopic<T> {
         }
     }
 
-    /// Returns when all of it is stored, by whomever, however long the database is away. Throws when the partitions
-    /// have to be read from another place: then the channel begins anew.
+    /// Blocks until this or another monitor has stored the whole batch. Throws if the consumer must seek to a
+    /// different offset, which restarts the channel.
     void take(ConsumerRecords<byte[], byte[]> batch) throws InterruptedException {
         String topic = batch.partitions().iterator().next().topic();
         if (!batch.partitions().stream().allMatch(log -> storedUpTo.containsKey(log.partition()))) {
@@ -115,7 +114,7 @@ final class StoredTopic<T> {
         }
     }
 
-    /// What is new of one partition; empty when nothing is.
+    /// Adds one partition's unstored records to `fresh` and returns their offset range, or empty if there are none.
     private Optional<Span.Step> collect(
             List<ConsumerRecord<byte[], byte[]>> records, List<ConsumerRecord<byte[], byte[]>> fresh) {
         long from = storedUpTo.getOrDefault(records.getFirst().partition(), NOTHING);
@@ -124,7 +123,7 @@ final class StoredTopic<T> {
             if (from - to > FAR) {
                 throw new IllegalStateException(
                         "partition " + records.getFirst().partition() + " is stored up to " + from
-                                + " and was read from " + records.getFirst().offset());
+                                + " but was read from " + records.getFirst().offset());
             }
             return Optional.empty();
         }
@@ -132,15 +131,15 @@ final class StoredTopic<T> {
         return Optional.of(new Span.Step(from, to));
     }
 
-    /// Waits for the database.
+    /// Reloads the stored offsets, blocking while the database is unavailable.
     private void learn(String topic, Collection<TopicPartition> logs) throws InterruptedException {
         Map<Integer, Long> known = positions(topic);
         for (TopicPartition log : logs) {
             long now = known.getOrDefault(log.partition(), NOTHING);
             Long before = storedUpTo.put(log.partition(), now);
             if (before != null && now < before) {
-                throw new IllegalStateException("the history has lost what it had: " + log + " was stored up to "
-                        + before + " and is up to " + now + "; it is read again from there");
+                throw new IllegalStateException("the history database has lost data: " + log + " was stored up to offset "
+                        + before + " but is at " + now + "; reading again from that offset");
             }
         }
     }

@@ -1,4 +1,4 @@
-/// The bus: reads records, tells known from unknown and malformed, and hands them on.
+/// Consumes and decodes Kafka records for the in-memory fleet state and the history database.
 @NullMarked
 package io.pgbaton.monitor.kafka;
 

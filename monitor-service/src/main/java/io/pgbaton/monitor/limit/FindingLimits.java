@@ -8,9 +8,9 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// The limits that an operator has set, by finding: `16MB, reports-*=1GB, location:dc2=64MB, tier:1=4MB`. The
-/// first is for all; each further one for the clusters of such a name, for nodes in a location, or for who has
-/// a label. The last that fits counts. `off` is no finding at all, `on` the limit that it has by itself.
+/// The configured thresholds by finding name, such as `16MB, reports-*=1GB, location:dc2=64MB, tier:1=4MB`. The
+/// first value applies everywhere, and later ones override it by cluster name, node location or label. The last
+/// match wins. `off` disables the finding, and `on` selects its default threshold.
 public record FindingLimits(Map<String, List<Rule>> rules) {
 
     public static final FindingLimits STANDARD = new FindingLimits(Map.of());
@@ -21,10 +21,10 @@ public record FindingLimits(Map<String, List<Rule>> rules) {
         rules = Map.copyOf(rules);
     }
 
-    /// `limit` is null for the finding's own, and no number for none.
+    /// One rule. `limit` is null for the default threshold and NaN if the finding is disabled.
     public record Rule(Selector selector, @Nullable Double limit) {}
 
-    /// Whom a rule is for: `key` is a label's name, `location`, or empty for the cluster's name.
+    /// The scope of a rule. `key` is a label name, `location`, or empty for the cluster name.
     public record Selector(String key, Pattern value) {
 
         private static final Selector ALL = new Selector("", Pattern.compile(".*"));
@@ -47,8 +47,8 @@ public record FindingLimits(Map<String, List<Rule>> rules) {
         }
     }
 
-    /// `quantity` is empty for a finding without a figure: that can only be on or off. Throws
-    /// `IllegalArgumentException` that says what is wrong.
+    /// Parses the rules of one finding. `quantity` is empty for a finding without a threshold, which accepts only
+    /// `on` and `off`. Throws `IllegalArgumentException` if the text is invalid.
     public static List<Rule> parse(String text, Optional<Quantity> quantity) {
         List<Rule> rules = new ArrayList<>();
         for (String item : text.split(",", -1)) {
@@ -66,11 +66,12 @@ public record FindingLimits(Map<String, List<Rule>> rules) {
             default ->
                 quantity.map(counted -> counted.parse(text))
                         .orElseThrow(() -> new IllegalArgumentException(
-                                "\"" + text + "\" is neither on nor off, and it has no figure that could be limited"));
+                                "\"" + text + "\" is invalid: this finding has no threshold, so the value must be on or off"));
         };
     }
 
-    /// What counts for `finding` there, else `standard`. No figure is above or below what is no number.
+    /// Returns the threshold of `finding` in this scope, or `defaultValue`. NaN disables the finding because every
+    /// comparison with it is false.
     public double of(String finding, double standard, Supplier<Site> site) {
         List<Rule> own = rules.getOrDefault(finding, List.of());
         if (own.isEmpty()) {

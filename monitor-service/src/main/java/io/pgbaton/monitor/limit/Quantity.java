@@ -8,9 +8,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// What a figure counts, and how a person writes it: `16MB` (in steps of 1024, as PostgreSQL), `5min`,
-/// `1000000000`.
-@SuppressWarnings("ImmutableEnumChecker") // nobody gets at the units
+/// The unit of a threshold and its notation: `16MB` (powers of 1024, as in PostgreSQL), `5min` or `1000000000`.
+@SuppressWarnings("ImmutableEnumChecker") // the map is private and never modified
 public enum Quantity {
     BYTES(
             "bytes",
@@ -33,24 +32,24 @@ public enum Quantity {
     private final String example;
     private final Map<String, Long> units = new LinkedHashMap<>();
 
-    /// `units`: the largest first.
+    /// `units` must be ordered from largest to smallest.
     Quantity(String unit, String example, List<Map.Entry<String, Long>> units) {
         this.unit = unit;
         this.example = example;
         units.forEach(one -> this.units.put(one.getKey(), one.getValue()));
     }
 
-    /// The base unit in which figures are told.
+    /// Returns the base unit used in events.
     public String unit() {
         return unit;
     }
 
-    /// In the base unit. Throws `IllegalArgumentException` that says what would be right.
+    /// Parses an amount to the base unit. Throws `IllegalArgumentException` with an example if the text is invalid.
     public double parse(String text) {
         Matcher amount = AMOUNT.matcher(text.strip());
         Long factor = amount.matches() ? factor(amount.group(2)) : null;
         if (factor == null) {
-            throw new IllegalArgumentException("\"" + text.strip() + "\" is no amount: write it as " + example);
+            throw new IllegalArgumentException("\"" + text.strip() + "\" is not a valid amount: expected a value such as " + example);
         }
         return (double) Long.parseLong(amount.group(1)) * factor;
     }
@@ -63,7 +62,7 @@ public enum Quantity {
                 .orElse(null);
     }
 
-    /// As [#parse] reads it, in the largest unit that leaves no rest.
+    /// Formats an amount for [#parse], in the largest unit that divides it evenly.
     public String written(double amount) {
         long whole = (long) amount;
         return units.entrySet().stream()

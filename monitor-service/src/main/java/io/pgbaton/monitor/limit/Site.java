@@ -2,7 +2,7 @@ package io.pgbaton.monitor.limit;
 
 import java.util.Map;
 
-/// Where something was found: by what a limit of its own may be meant for it.
+/// The cluster, location and labels of a finding, against which threshold overrides are matched.
 public record Site(String cluster, String location, Map<String, String> labels) {
 
     public Site {

@@ -3,12 +3,12 @@ package io.pgbaton.monitor.live;
 import java.time.Duration;
 import java.time.Instant;
 
-/// Turns the broker's time stamp of a record into the reader's own time, without trusting that the two clocks
-/// agree: the smallest delay seen is taken for the difference of the clocks. So the backlog read at the start is
-/// given its true age, and a broker whose clock is wrong makes no node look silent.
+/// Converts broker timestamps to the monitor's clock without assuming that the clocks agree. The smallest observed
+/// delay is taken as the clock offset. The backlog read at startup thus gets its true age, and a wrong broker clock
+/// does not make nodes appear unreachable.
 final class BrokerClock {
 
-    /// Two windows are kept, so a difference that grows (a clock corrected by hand) is learned within two minutes.
+    /// Two windows are kept, so an offset that grows after a manual clock change is learned within two minutes.
     private static final Duration WINDOW = Duration.ofMinutes(1);
 
     private Instant windowEnd = Instant.MIN;

@@ -10,15 +10,13 @@ import io.pgbaton.monitor.fleet.ClusterNow;
 import java.util.List;
 import java.util.Map;
 
-/// One cluster in a few words: what lists, filters and the map of the fleet need of it. Two that are equal look
-/// the same.
+/// The fields of a cluster that lists, filters and the fleet map need. Equal summaries are displayed identically.
 ///
-/// @param score its [ClusterReadiness], 0 to 100
-/// @param lagBytes how far the standby that is furthest behind has to replay, rounded down to 64 KiB, 80, 96,
-/// 112, 128, 160 …
-/// @param primary its name, empty while there is none
-/// @param locations of its nodes, sorted
-/// @param issue the first thing that is wrong, empty when nothing is
+/// @param score the [ClusterReadiness] score, 0 to 100
+/// @param lagBytes the highest standby lag, rounded down to 64, 80, 96, 112, 128, 160 KiB and so on
+/// @param primary the primary's name; empty if there is none
+/// @param locations the sorted node locations
+/// @param issue the most serious current problem; empty if there is none
 public record ClusterSummary(
         ClusterId cluster,
         Health health,
@@ -30,8 +28,7 @@ public record ClusterSummary(
         Map<String, String> labels,
         String issue) {
 
-    /// Of a lag only the first binary digits count here: it moves all the time, and a page is not to follow
-    /// that.
+    /// Lag changes constantly, so it is rounded to avoid needless updates of the web UI.
     private static final int DIGITS = 3;
 
     private static final long NO_LAG = 64 * 1024;

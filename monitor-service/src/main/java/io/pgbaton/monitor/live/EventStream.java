@@ -12,15 +12,15 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
-/// Updates as server-sent events, with a keep-alive comment when there has been nothing to say for a while. A
-/// client that is slow is told less often, never more at once: what waits for it is what it was told at one
-/// beat. One that does not read at all is cut off, and may come back.
+/// Sends updates as server-sent events, with keep-alive comments while idle. At most one tick's messages are
+/// buffered, so a slow client receives less frequent updates. A client that stops reading is disconnected and may
+/// reconnect.
 public final class EventStream implements Consumer<FleetSnapshot> {
 
     private static final long RECONNECT_MILLIS = 2_000;
-    /// Fifteen seconds of beats: proxies close a connection that is silent for longer.
+    /// Fifteen seconds. Proxies may close a connection that is idle for longer.
     private static final long SILENT_BEATS = 60;
-    /// A minute.
+    /// One minute.
     private static final long UNREAD_BEATS = 240;
 
     private static final Duration LONGEST = Duration.ofHours(1);
@@ -39,15 +39,15 @@ public final class EventStream implements Consumer<FleetSnapshot> {
         this.waiting = waiting;
     }
 
-    /// Ends after an hour for who has logged in, and with his login: he comes back, and is asked again who he
-    /// is.
+    /// Opens a stream. For an authenticated caller it closes after an hour or when the token expires, which forces
+    /// the client to authenticate again.
     public static Multi<OutboundSseEvent> of(UpdateTicker ticker, StreamUpdates updates, Sse sse, Caller caller) {
         Multi<OutboundSseEvent> endless = of(ticker, updates, sse);
         Duration left = Duration.between(Instant.now(), caller.until());
         if (!caller.isKnown()) {
             return endless;
         }
-        // since clocks differ, a token is taken for a moment after its end
+        // A token is accepted briefly after it expires, to allow for clock skew.
         return left.isPositive()
                 ? endless.select().first(left.compareTo(LONGEST) < 0 ? left : LONGEST)
                 : Multi.createFrom().empty();

@@ -8,7 +8,8 @@ import jakarta.inject.Singleton;
 import java.time.Duration;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 
-/// `pgbaton.failover.…` as the failover service has them: who changes them there says so here too.
+/// Reads the monitor's copy of the `pgbaton.failover` settings. The values must match those of the failover
+/// service.
 final class FailoverSettings {
 
     private FailoverSettings() {}

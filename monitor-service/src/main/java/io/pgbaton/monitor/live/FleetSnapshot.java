@@ -14,8 +14,8 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// What all streams of updates share at one beat: its number, the events since the last one, and each cluster's
-/// status, worked out when somebody first asks.
+/// The data that all streams share during one tick: the tick number, the events since the previous tick, and lazily
+/// computed cluster statuses.
 public final class FleetSnapshot {
 
     private final long number;
@@ -45,7 +45,7 @@ public final class FleetSnapshot {
         return fleet.instant();
     }
 
-    /// Those since the last beat.
+    /// Returns the events since the previous tick.
     public List<ClusterEvent> events() {
         return events;
     }
@@ -62,8 +62,8 @@ public final class FleetSnapshot {
         return statuses.computeIfAbsent(cluster, name -> fleet.now(name).map(StatusReport::of));
     }
 
-    /// What is new to a stream. The same for all of them, and taken before the first status is worked out: a change
-    /// that comes later is news at the next beat.
+    /// Returns the summaries that streams use to detect changes. They are captured once, before any status is
+    /// computed, so a later change is sent in the next tick.
     public FleetSummaries.Look summaries(FleetSummaries all) {
         if (summaries == null) {
             summaries = all.whole();
@@ -71,7 +71,7 @@ public final class FleetSnapshot {
         return summaries;
     }
 
-    /// The same as JSON, written once for all streams.
+    /// Returns the status as JSON, serialized once for all streams.
     public Optional<String> statusText(ClusterId cluster) {
         return texts.computeIfAbsent(
                 cluster,

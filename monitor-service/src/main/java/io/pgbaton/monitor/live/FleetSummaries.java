@@ -20,10 +20,10 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// A summary of every cluster, worked out once for all who ask, on a thread of its own. One that shows a sign
-/// of change ([LiveCluster.Signs]) is looked at within half a second, and at once when a view or an event tells of
-/// it; the others take turns, a large fleet's in ten seconds. Each knows the edition of the whole in which it
-/// last changed, so that a page can ask for what is new since its own.
+/// Maintains a summary of every cluster on a dedicated thread. A cluster is refreshed immediately after a view or
+/// event, and within half a second if its [LiveCluster.Signs] changes. The others are refreshed in rotation, within
+/// ten seconds for a large fleet. Each summary records the edition in which it last changed, so that clients can
+/// fetch only the changes.
 @ApplicationScoped
 public class FleetSummaries {
 
@@ -41,7 +41,7 @@ public class FleetSummaries {
     private int looks;
     private int turn;
 
-    /// Larger than any that an earlier run of the service gave: for who comes back with one everything is new.
+    /// Starts above any edition of an earlier process, so that a reconnecting client receives every summary.
     private volatile Look whole = new Look(System.currentTimeMillis(), List.of());
 
     FleetSummaries(LiveFleet fleet, FailoverPace pace) {
@@ -51,12 +51,12 @@ public class FleetSummaries {
 
     private record Known(Entry entry, LiveCluster.Signs signs) {}
 
-    /// A summary and when it was new.
+    /// A summary and its version.
     ///
-    /// @param changed the edition in which it, or the state of one of its nodes, last changed
+    /// @param changed the edition in which the summary or a node's state last changed
     public record Entry(ClusterSummary summary, long changed) {}
 
-    /// All summaries at one edition, sorted by name.
+    /// All summaries of one edition, sorted by name.
     public record Look(long edition, List<Entry> entries) {
 
         public List<ClusterSummary> changedSince(long seen) {
@@ -75,17 +75,17 @@ public class FleetSummaries {
         thread.shutdownNow();
     }
 
-    /// As of the last half second.
+    /// Returns the current edition, which is at most half a second old.
     public Look whole() {
         return whole;
     }
 
-    /// The clusters that are `visible`, sorted by name: who needs the first hundred looks at no more of ten thousand.
+    /// Returns the visible clusters lazily, sorted by name, so that reading one page does not scan the whole fleet.
     public Stream<ClusterSummary> each(Predicate<ClusterId> visible) {
         return whole.entries().stream().map(Entry::summary).filter(summary -> visible.test(summary.cluster()));
     }
 
-    /// Has the clusters that are `visible`.
+    /// Returns the current edition, restricted to the visible clusters.
     public Look look(Predicate<ClusterId> visible) {
         Look now = whole;
         return new Look(
@@ -103,11 +103,11 @@ public class FleetSummaries {
                 lookAgain(fleet.takeChanged(), fleet.instant());
             }
         } catch (RuntimeException e) {
-            LOG.error("summing the fleet up failed and goes on", e);
+            LOG.error("Failed to refresh the cluster summaries; will retry", e);
         }
     }
 
-    /// By one thread only.
+    /// Must be called from a single thread.
     void refresh(List<LiveCluster> all, Instant asOf) {
         int most = Math.max(LEAST_AT_ONCE, all.size() / LOOKS_A_ROUND + 1);
         long next = whole.edition() + 1;
@@ -135,10 +135,10 @@ public class FleetSummaries {
         }
     }
 
-    /// Whether it looks different.
+    /// Refreshes one summary and returns whether it changed.
     private boolean enter(LiveCluster live, Instant asOf, boolean isDue, long next) {
         ClusterId cluster = live.cluster();
-        // before the picture: what changes between the two is a sign at the next look
+        // Read the marker before the state, so that a change in between is detected by the next scan.
         LiveCluster.Signs signs = live.signs(asOf);
         Known before = known.get(cluster);
         if (before != null && !isDue && before.signs().equals(signs)) {

@@ -28,11 +28,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 
-/// The fleet's picture with a clock to look at it, and the place where new events are heard.
+/// Combines the fleet state with a clock, and notifies listeners of new events.
 @ApplicationScoped
 public class LiveFleet implements CommandLabels {
 
-    /// What the picture is made of: a silence in it is only a node's while all of this is read.
+    /// Missing heartbeats indicate a node failure only while these topics are being consumed.
     private static final Set<Topic> ESSENTIAL = EnumSet.of(Topic.VIEWS, Topic.HEARTBEATS);
 
     private static final Duration CURRENT = Duration.ofSeconds(10);
@@ -49,17 +49,17 @@ public class LiveFleet implements CommandLabels {
         this.picture = new FleetPicture(limits);
     }
 
-    /// By the one thread that reads heartbeats.
+    /// Applies a report. Only the heartbeat consumer thread may call this.
     public void fold(Report report, Instant stamped) {
         picture.fold(report, brokerClock.heard(stamped, clock.instant()));
     }
 
-    /// Whether it is said by the agent that speaks for its node (rule D2), as far as the view is known.
+    /// Whether the heartbeat comes from the node's active agent according to the latest view (rule D2).
     public boolean heeds(Heartbeat heartbeat) {
         return picture.heeds(heartbeat);
     }
 
-    /// Applies a view that was read at this place in the views topic.
+    /// Applies a view that was read at this position in the views topic.
     public void fold(ClusterView view, int partition, long offset) {
         if (picture.cluster(view.cluster()).isEmpty()) {
             picture.fold(view);
@@ -86,13 +86,12 @@ public class LiveFleet implements CommandLabels {
         listeners.add(listener);
     }
 
-    /// All that stood in this topic at `asOf` is in the picture.
+    /// Records that everything in this topic up to `asOf` has been applied.
     public void readUntil(Topic topic, Instant asOf) {
         readUntil.put(topic, asOf);
     }
 
-    /// Whether the picture shows the fleet as it is, and not as it was before Kafka went away or this service
-    /// fell behind.
+    /// Whether the state is current. It is stale while Kafka is unavailable or the monitor is lagging.
     public boolean isCurrent() {
         Instant since = clock.instant().minus(CURRENT);
         return ESSENTIAL.stream()
@@ -116,10 +115,10 @@ public class LiveFleet implements CommandLabels {
         return picture.clusters();
     }
 
-    /// Those of which a view or an event came since it was last asked: for one who asks.
+    /// Returns the clusters that received a view or event since the last call. Supports a single caller.
     List<LiveCluster> takeChanged() {
         List<ClusterId> taken = List.copyOf(changed);
-        // what comes from here on is in the next answer
+        // Changes after this point are returned by the next call.
         taken.forEach(changed::remove);
         return taken.stream()
                 .flatMap(cluster -> picture.cluster(cluster).stream())
@@ -130,7 +129,7 @@ public class LiveFleet implements CommandLabels {
         return picture.cluster(cluster).map(live -> live.at(clock.instant()));
     }
 
-    /// None before the views were read to their end: there are old ones among them.
+    /// Returns no labels until the views topic has been read to its end, because earlier views may be outdated.
     @Override
     public Map<String, String> labelsOf(ClusterId cluster) {
         return readUntil.containsKey(Topic.VIEWS)
@@ -142,7 +141,7 @@ public class LiveFleet implements CommandLabels {
         return now(cluster).map(StatusReport::of);
     }
 
-    /// The newest events in memory, newest first.
+    /// Returns the matching events in memory, newest first.
     public List<ClusterEvent> events(EventFilter filter) {
         List<ClusterNow> looked =
                 filter.cluster().map(cluster -> now(cluster).stream().toList()).orElseGet(this::now);

@@ -10,13 +10,13 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 
-/// The newest events in the order in which they were read, each once and with a number: so whoever knows the
-/// last number that he was told misses nothing and hears nothing twice.
+/// Buffers recent events in arrival order, deduplicated and numbered, so that a stream can resume after a sequence
+/// number without gaps or repeats.
 @ApplicationScoped
 public class RecentEvents {
 
     private static final int KEPT = 10_000;
-    /// Whoever reads the bus begins later.
+    /// Registers the listener before the Kafka consumers start.
     private static final int FIRST = 1;
 
     private final LinkedHashMap<String, Numbered> byId = new LinkedHashMap<>();
@@ -24,10 +24,10 @@ public class RecentEvents {
     private long last;
     private long forgotten;
 
-    /// Numbers grow by one and begin anew with each run of the service.
+    /// An event with its sequence number. Numbers are consecutive and restart with each process.
     public record Numbered(long number, ClusterEvent event) {}
 
-    /// The oldest first. Not `whole`: some are kept no more.
+    /// Events, oldest first. `complete` is false if some have already been evicted.
     public record News(List<Numbered> events, boolean whole) {}
 
     void begin(@Observes @Priority(FIRST) StartupEvent started, LiveFleet fleet) {
@@ -44,7 +44,7 @@ public class RecentEvents {
         }
     }
 
-    /// Names the run that gave the numbers.
+    /// Returns the ID of the process that assigned the sequence numbers.
     public String run() {
         return run;
     }
@@ -53,7 +53,7 @@ public class RecentEvents {
         return last;
     }
 
-    /// Newest first.
+    /// Returns the matching events, newest first.
     List<ClusterEvent> newest(EventFilter filter) {
         return after(0).events().reversed().stream()
                 .map(Numbered::event)
@@ -63,7 +63,7 @@ public class RecentEvents {
                 .toList();
     }
 
-    /// 0 for all there are.
+    /// Returns the events after a sequence number; 0 returns all buffered events.
     public synchronized News after(long number) {
         List<Numbered> found = new ArrayList<>();
         for (Numbered event : byId.sequencedValues().reversed()) {

@@ -2,11 +2,11 @@ package io.pgbaton.monitor.live;
 
 import java.util.List;
 
-/// What one client of a stream is told: at each beat what is new to it. Called by one thread only, and not
-/// while the client has yet to take what it was told before.
+/// Produces the new messages for one stream client on each tick. It is called by a single thread, and only after
+/// the client has consumed the previous messages.
 public interface StreamUpdates {
 
-    /// One server-sent event. A client that comes back names the last `id` it heard; empty when there is none.
+    /// One server-sent event. A reconnecting client sends the last `id` that it received. `id` may be empty.
     record Message(String name, String data, String id) {
 
         public Message(String name, String data) {

@@ -15,8 +15,8 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The beat of the live service: four times a second every stream of updates looks at the picture. One thread
-/// does it all, so a stream needs no locks and what it sends is in order.
+/// Drives all update streams four times per second. It uses a single thread, so streams need no locks and their
+/// messages stay in order.
 @ApplicationScoped
 public class UpdateTicker {
 
@@ -28,7 +28,7 @@ public class UpdateTicker {
     private final List<Consumer<FleetSnapshot>> followers = new CopyOnWriteArrayList<>();
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().name("pulse").daemon().factory());
-    /// Larger than any number an earlier run of the service gave: a client that comes back with one is behind.
+    /// Starts above any tick number of an earlier process.
     private long beat = System.currentTimeMillis();
 
     private long told;
@@ -46,7 +46,7 @@ public class UpdateTicker {
         thread.shutdownNow();
     }
 
-    /// `follower` is called at each beat until it is let go.
+    /// Calls the subscriber on every tick until it is unsubscribed.
     public void follow(Consumer<FleetSnapshot> follower) {
         followers.add(follower);
     }
@@ -73,7 +73,7 @@ public class UpdateTicker {
             follower.accept(snapshot);
             return true;
         } catch (RuntimeException e) {
-            LOG.error("a stream failed and ends", e);
+            LOG.error("Failed to update an event stream; closing it", e);
             return false;
         }
     }

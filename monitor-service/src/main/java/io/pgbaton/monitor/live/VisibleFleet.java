@@ -18,7 +18,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/// The fleet as whoever sent the request may see it: of other clusters there is nothing.
+/// The fleet restricted to the clusters that the current caller is authorized to view.
 @ApplicationScoped
 public class VisibleFleet {
 
@@ -36,7 +36,8 @@ public class VisibleFleet {
         return callers.get();
     }
 
-    /// For streams, which ask about every cluster four times a second, long after the request was read.
+    /// Returns a caching predicate for streams, which test every cluster four times per second outside the request
+    /// context.
     public Predicate<ClusterId> sight() {
         Caller caller = caller();
         if (caller.sees(ClusterId.FLEET)) {
@@ -48,10 +49,10 @@ public class VisibleFleet {
                 now -> caller.with(_ -> now.labels()).sees(now.cluster()));
     }
 
-    /// With other labels it may be another one's to see.
+    /// The cache key. It includes the labels because changing them can change who may view the cluster.
     private record Labelled(ClusterId cluster, Map<String, String> labels) {}
 
-    /// For [EventFilter]: empty when he sees everything.
+    /// Returns the visible clusters for an [EventFilter], or empty if the caller may view all of them.
     public Optional<Set<ClusterId>> bounds() {
         return caller().sees(ClusterId.FLEET)
                 ? Optional.empty()
@@ -74,8 +75,19 @@ public class VisibleFleet {
         return now(cluster).map(StatusReport::of);
     }
 
-    /// The newest events in memory, newest first.
+    /// Returns the matching events in memory, newest first.
     public List<ClusterEvent> events(EventFilter filter) {
-        return filter.cluster().isPresent() ? fleet.events(filter) : recent.newest(filter);
+        if (filter.cluster().isEmpty()) {
+            return recent.newest(filter);
+        }
+        if (filter.includeAudit()) {
+            return fleet.events(filter);
+        }
+        // Audit events can fill a cluster's short event list, so also search the larger fleet-wide buffer.
+        return Stream.concat(fleet.events(filter).stream(), recent.newest(filter).stream())
+                .distinct()
+                .sorted(ClusterEvent.NEWEST_FIRST)
+                .limit(filter.limit())
+                .toList();
     }
 }

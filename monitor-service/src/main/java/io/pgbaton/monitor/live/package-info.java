@@ -1,4 +1,5 @@
-/// The picture of the running service: fed by the bus, looked at by pages, REST, streams and metrics.
+/// The live fleet state of the running service. Kafka feeds it, and the web UI, REST API, streams and metrics read
+/// it.
 @NullMarked
 package io.pgbaton.monitor.live;
 

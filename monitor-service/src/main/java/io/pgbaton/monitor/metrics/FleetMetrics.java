@@ -19,8 +19,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// Reads the picture once for each scrape: nothing is kept for it in between but the number of failovers, and no
-/// series outlives what it tells of.
+/// Exports fleet metrics by reading the fleet state on each scrape. Only the failover counts are kept between
+/// scrapes, so series disappear with their cluster or node.
 @ApplicationScoped
 class FleetMetrics {
 
@@ -46,7 +46,7 @@ class FleetMetrics {
         }
     }
 
-    /// Quarkus brings no newer registry.
+    /// Quarkus still ships this deprecated registry.
     @SuppressWarnings("deprecation")
     void begin(@Observes StartupEvent startup, PrometheusMeterRegistry metrics, UpdateTicker ticker) {
         fleet.onEvent(this::count);
@@ -57,11 +57,11 @@ class FleetMetrics {
             }
         });
         Gauge.builder("pgbaton.stream.clients", ticker, UpdateTicker::followers)
-                .description("followers of the live picture, pages and programs")
+                .description("Connected event stream clients, including the web UI")
                 .register(metrics);
     }
 
-    /// Those of before the start are in the history; a counter begins with its process.
+    /// Counts only failovers since startup, as is usual for a counter. Earlier ones are in the history database.
     private void count(ClusterEvent event) {
         boolean failover = event.knownKind().equals(Optional.of(EventKind.FAILOVER_PROMOTE));
         if (failover && !event.at().isBefore(started)) {

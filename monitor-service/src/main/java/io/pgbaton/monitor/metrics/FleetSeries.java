@@ -17,36 +17,36 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 
-/// The fleet at one moment, for one scrape. What is not known has no series.
+/// Builds the metric series for one scrape. Unknown values produce no series.
 final class FleetSeries {
 
-    /// A pause of Kafka is no dead host.
+    /// Long enough that a brief Kafka outage is not mistaken for a host failure.
     private static final long GONE_MILLIS = 30_000;
 
     private final Detail detail;
     private final Map<ClusterId, Long> failoversOf;
     private final GaugeMetricFamily writers = new GaugeMetricFamily(
             "pgbaton_cluster_writers",
-            "nodes of the cluster that say they accept writes; must never be above 1",
+            "Nodes in the cluster that report accepting writes; must never exceed 1",
             List.of("cluster"));
     private final CounterMetricFamily failovers = new CounterMetricFamily(
-            "pgbaton_failovers", "failovers of the cluster seen since the start", List.of("cluster"));
+            "pgbaton_failovers", "Failovers of the cluster since the monitor started", List.of("cluster"));
     private final GaugeMetricFamily labels = new GaugeMetricFamily(
             "pgbaton_cluster_label",
-            "a label of the cluster, to be joined: * on(cluster) group_left()",
+            "A cluster label; join it with * on(cluster) group_left()",
             List.of("cluster", "label", "value"));
     private final GaugeMetricFamily lag = new GaugeMetricFamily(
             "pgbaton_node_lag_bytes",
-            "bytes of the primary's log that the standby has not replayed",
+            "Bytes of the primary's WAL that the standby has not replayed",
             List.of("cluster", "node"));
     private final GaugeMetricFamily age = new GaugeMetricFamily(
-            "pgbaton_heartbeat_age_seconds", "time since the node was heard", List.of("cluster", "node"));
+            "pgbaton_heartbeat_age_seconds", "Time since the node's last heartbeat", List.of("cluster", "node"));
     private final Map<FamiliarMetric, GaugeMetricFamily> familiar = new LinkedHashMap<>();
 
-    /// Whether there are series for each cluster and each node, and under whose names nodes are shown, too.
+    /// Selects per-cluster series, per-node series, and the tools whose metric names are also exported.
     record Detail(boolean clusters, boolean nodes, Set<MetricDialect> dialects) {}
 
-    /// `failoversOf` has the clusters that had any.
+    /// `failoverCounts` omits clusters without failovers.
     FleetSeries(Detail detail, Map<ClusterId, Long> failoversOf) {
         this.detail = detail;
         this.failoversOf = failoversOf;
@@ -105,7 +105,8 @@ final class FleetSeries {
         }
     }
 
-    /// Of one that is silent only when it was heard: other tools have no series of a host that is gone.
+    /// Exports only the last-seen time for an unreachable node, because the other tools have no series for a host
+    /// that is down.
     private void tellFamiliar(ClusterNow cluster, NodePicture node, long ageMillis) {
         node.heartbeat()
                 .ifPresent(last -> cluster.profile(node.node()).ifPresent(profile -> {
@@ -121,7 +122,7 @@ final class FleetSeries {
                 }));
     }
 
-    /// What is always told, however large the fleet is.
+    /// The fleet-wide totals, which are always exported.
     private static final class Totals {
 
         private long clusters;
@@ -132,16 +133,16 @@ final class FleetSeries {
 
         private List<MetricFamilySamples> families() {
             return List.of(
-                    new GaugeMetricFamily("pgbaton_fleet_clusters", "clusters in the picture", clusters),
+                    new GaugeMetricFamily("pgbaton_fleet_clusters", "Clusters known to the monitor", clusters),
                     new GaugeMetricFamily(
                             "pgbaton_fleet_clusters_without_primary",
-                            "clusters of which no node says that it accepts writes",
+                            "Clusters in which no node reports accepting writes",
                             headless),
-                    new GaugeMetricFamily("pgbaton_fleet_nodes", "nodes in the picture", nodes),
-                    new GaugeMetricFamily("pgbaton_fleet_nodes_silent", "nodes that are not heard", silent),
+                    new GaugeMetricFamily("pgbaton_fleet_nodes", "Nodes known to the monitor", nodes),
+                    new GaugeMetricFamily("pgbaton_fleet_nodes_silent", "Nodes that are not sending heartbeats", silent),
                     new GaugeMetricFamily(
                             "pgbaton_fleet_lag_max_bytes",
-                            "how far the standby that is furthest behind has to replay",
+                            "Highest replication lag of any standby",
                             furthestBehind));
         }
     }

@@ -5,19 +5,19 @@ import io.smallrye.config.WithDefault;
 import java.util.List;
 import java.util.Optional;
 
-/// How much of the fleet `/metrics` tells one by one, as `pgbaton.metrics.…`. With neither clusters nor nodes its size
-/// does not depend on the fleet's.
+/// The settings under `pgbaton.metrics`. If both cluster and node series are disabled, the size of `/metrics` is
+/// independent of the fleet size.
 @ConfigMapping(prefix = "pgbaton.metrics")
 interface MetricsConfig {
 
-    /// A series for each cluster: primaries, failovers, labels.
+    /// Whether to export per-cluster series: writable nodes, failovers and labels.
     @WithDefault("true")
     boolean clusters();
 
-    /// A series for each node: lag, age of the last heartbeat, and what stands under other tools' names.
+    /// Whether to export per-node series: lag, heartbeat age and the compatibility metrics.
     @WithDefault("true")
     boolean nodes();
 
-    /// Tools under whose names nodes are shown, too: `patroni`, `postgres_exporter`.
+    /// The tools whose metric names are also exported for each node: `patroni`, `postgres_exporter`.
     Optional<List<String>> compatible();
 }

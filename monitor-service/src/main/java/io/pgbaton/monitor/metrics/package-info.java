@@ -1,4 +1,4 @@
-/// What Prometheus sees of the fleet.
+/// Prometheus metrics for the fleet.
 @NullMarked
 package io.pgbaton.monitor.metrics;
 

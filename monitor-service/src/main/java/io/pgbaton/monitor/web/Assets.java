@@ -5,7 +5,8 @@ import jakarta.inject.Singleton;
 import java.util.List;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 
-/// Where the libraries of the pages are served from: out of the web jars, nothing from elsewhere.
+/// Values that every page needs, including the WebJar paths of its libraries. Nothing is loaded from external
+/// hosts.
 @Singleton
 public class Assets {
 
@@ -45,12 +46,12 @@ public class Assets {
         return uplotCss;
     }
 
-    /// What is unsafe about this service, for the head of each page.
+    /// Returns the security warnings shown at the top of every page.
     public List<String> warnings() {
         return warnings;
     }
 
-    /// Names this run of the service: a page of another run loads itself again.
+    /// Returns the ID of this monitor process. A page served by a different process reloads itself.
     public String run() {
         return run;
     }

@@ -18,11 +18,12 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// What the page of one cluster shows, and what he who looks at it may ask for.
+/// The template model of the cluster page, including the actions available to the user.
 public record ClusterPage(
         String name, Standing standing, ClusterActions actions, List<TopologyNode> roots, Forecast forecast) {
 
-    /// `synchronous` says for whom commits wait; empty when for nobody. `labels` are `team=payments`.
+    /// The page header. `synchronous` describes the synchronous standbys and is empty if there are none. `labels`
+    /// have the form `team=payments`.
     public record Standing(
             HealthBadge health,
             String term,
@@ -31,11 +32,10 @@ public record ClusterPage(
             List<String> labels,
             List<String> issues) {}
 
-    /// What would come of the loss of the primary's host: a score, what speaks against it, and in `cost` what clients
-    /// would lose.
+    /// The failover readiness: the score, its deductions, and in `cost` the expected downtime and data loss.
     public record Forecast(int score, List<Reason> reasons, String cost) {}
 
-    /// `finding` is empty where the sentence says itself what to do.
+    /// A deduction from the score. `finding` is empty if there is no finding to link to.
     public record Reason(int points, String sentence, String finding) {
 
         private static Reason of(ClusterReadiness.Reason reason) {
@@ -76,23 +76,23 @@ public record ClusterPage(
     private static String cost(ClusterReadiness readiness) {
         Long millis = readiness.expectedMillis();
         if (millis == null) {
-            return "No standby would take over by itself.";
+            return "No standby would be promoted automatically.";
         }
         Long bytes = readiness.expectedLossBytes();
         return String.format(
                 Locale.ROOT,
-                "If the primary's host were lost now, clients could not write for about %.1f s, and %s.",
+                "If the primary's host failed, writes would be unavailable for about %.1f s, and %s.",
                 millis / 1_000.0,
                 loss(bytes));
     }
 
     private static String loss(@Nullable Long bytes) {
         if (bytes == null) {
-            return "the data loss is unknown";
+            return "the amount of data loss is unknown";
         }
         return bytes == 0
-                ? "nothing would be missing"
-                : "the newest " + SizeText.of(bytes) + " of the log might be missing";
+                ? "no data would be lost"
+                : "the last " + SizeText.of(bytes) + " of WAL could be lost";
     }
 
     private static String synchronous(ClusterPolicy.Synchronous set, ClusterNow now) {

@@ -13,8 +13,8 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
 
-/// Keeps an open page of one cluster right: what changed of its parts, that something happened, and a point a second
-/// for the chart.
+/// Updates an open cluster page with changed HTML fragments, new-event notifications and one chart point per
+/// second.
 final class ClusterPageUpdates implements StreamUpdates {
 
     private static final int LOOK_BEATS = 2;
@@ -37,7 +37,7 @@ final class ClusterPageUpdates implements StreamUpdates {
     public List<Message> look(FleetSnapshot snapshot) {
         List<Message> news = new ArrayList<>(events.look(snapshot));
         if (!caller.sees(cluster)) {
-            return List.of(); // it has lost the label by which he saw it
+            return List.of(); // a label change revoked the caller's access
         }
         boolean happened = news.stream().anyMatch(message -> message.name().equals("happened"));
         if (said.isEmpty() || happened || snapshot.number() % LOOK_BEATS == 0) {
@@ -61,7 +61,7 @@ final class ClusterPageUpdates implements StreamUpdates {
         }
     }
 
-    /// `{"at":1700000000,"lag":{"2":0}}`: numbers only, nothing to escape.
+    /// Returns JSON such as `{"at":1700000000,"lag":{"2":0}}`. It contains only numbers and needs no escaping.
     private static String lag(ClusterNow now) {
         String lags = now.nodes().stream()
                 .filter(now::isFresh)

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
-/// Says that something happened. The page then asks for it as it is filtered there.
+/// Notifies a page of new events. The page then fetches them with its own filter.
 final class EventPageUpdates implements StreamUpdates {
 
     private final Predicate<ClusterId> visible;

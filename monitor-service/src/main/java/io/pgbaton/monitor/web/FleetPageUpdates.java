@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
-/// Keeps an open page of the fleet right: the summaries that look different since what it has.
+/// Updates an open fleet page with the summaries that have changed.
 final class FleetPageUpdates implements StreamUpdates {
 
     private final FleetSummaries summaries;
@@ -19,7 +19,7 @@ final class FleetPageUpdates implements StreamUpdates {
     private final RunningPage page;
     private long seen;
 
-    /// `seen` is the edition that the page has, 0 for none.
+    /// `seen` is the edition that the page already has, or 0 for none.
     FleetPageUpdates(FleetSummaries summaries, Predicate<ClusterId> visible, String run, long seen) {
         this.summaries = summaries;
         this.visible = visible;
@@ -27,7 +27,7 @@ final class FleetPageUpdates implements StreamUpdates {
         this.seen = seen;
     }
 
-    /// As `GET /api/v1/fleet` answers, with what changed only.
+    /// The format of `GET /api/v1/fleet`, with only the changed clusters.
     private record Changed(long edition, List<ClusterSummary> clusters) {}
 
     @Override

@@ -22,7 +22,7 @@ import jakarta.ws.rs.sse.OutboundSseEvent;
 import jakarta.ws.rs.sse.Sse;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 
-/// The streams that keep open pages right.
+/// Serves the server-sent event streams that keep the web UI up to date.
 @Path("/live")
 @Produces(MediaType.SERVER_SENT_EVENTS)
 @NonBlocking
@@ -74,7 +74,7 @@ public class LiveResource {
                 return cluster;
             }
         } catch (IllegalArgumentException _) {
-            // no cluster has such a name
+            // An invalid name is reported as not found.
         }
         throw new NotFoundException();
     }

@@ -21,7 +21,8 @@ import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.jboss.resteasy.reactive.RestResponse;
 
-/// The pages. What is on them comes from the same REST routes that programs use, and [LiveResource] keeps it right.
+/// Serves the pages of the web UI. They load their data from the public REST API, and [LiveResource] keeps them up
+/// to date.
 @Path("/")
 @Produces(MediaType.TEXT_HTML)
 @Blocking
@@ -65,7 +66,7 @@ public class PagesResource {
                 .map(page -> RestResponse.ok(Templates.cluster(page, EventWord.ALL, assets, visitor())))
                 .orElseGet(() -> RestResponse.status(
                         RestResponse.Status.NOT_FOUND,
-                        Templates.missing("There is no cluster named \"%s\".".formatted(name), assets, visitor())));
+                        Templates.missing("Cluster \"%s\" was not found.".formatted(name), assets, visitor())));
     }
 
     private Optional<ClusterNow> find(String name) {

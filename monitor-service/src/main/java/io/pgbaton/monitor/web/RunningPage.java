@@ -5,8 +5,8 @@ import io.pgbaton.monitor.live.StreamUpdates;
 import java.util.ArrayList;
 import java.util.List;
 
-/// What every open page is told: of which run of the service its news are, and once a second that it still speaks, and
-/// whether it hears the fleet itself.
+/// Sends every open page the monitor's process ID, and then a heartbeat each second that indicates whether the
+/// fleet state is current.
 final class RunningPage implements StreamUpdates {
 
     private static final int BEATS = 4;

@@ -9,7 +9,7 @@ import io.quarkus.qute.CheckedTemplate;
 import io.quarkus.qute.TemplateInstance;
 import java.util.List;
 
-/// The templates, with the types they take: a wrong name in one breaks the build.
+/// The type-checked Qute templates. An invalid expression in a template fails the build.
 @CheckedTemplate(basePath = "")
 final class Templates {
 

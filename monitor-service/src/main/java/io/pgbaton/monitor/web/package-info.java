@@ -1,4 +1,4 @@
-/// The pages, the fleet at a glance and one cluster, and the streams that keep them right.
+/// The web UI: its pages, their template models, and the streams that keep them up to date.
 @NullMarked
 package io.pgbaton.monitor.web;
 

@@ -17,17 +17,18 @@ import org.eclipse.microprofile.openapi.models.responses.APIResponse;
 import org.eclipse.microprofile.openapi.models.responses.APIResponses;
 import org.eclipse.microprofile.openapi.models.security.SecurityScheme;
 
-/// What all operations have in common is said once: how to log in, and what an error looks like.
+/// Completes the OpenAPI document with the security schemes, the error responses and the operations that have no
+/// JAX-RS resource.
 public final class ApiDescription implements OASFilter {
 
     private static final String PROBLEM = "Problem";
     private static final List<String> ERRORS = List.of("400", "401", "403", "404", "503");
     private static final Map<String, String> TAGS = Map.of(
-            "Fleet", "Clusters as they stand",
-            "History", "What happened, and how it went",
-            "Failover", "Decisions, and asking for them; the failover service answers",
-            "Notifier", "Who is told what; the notifier answers",
-            "Login", "Of pages; programs send their token with each request");
+            "Fleet", "Current cluster status and findings",
+            "History", "Events, samples and the audit log",
+            "Failover", "Decisions and operator requests, proxied to the failover service",
+            "Notifier", "Incidents, silences, subscriptions and deliveries, proxied to the notifier",
+            "Login", "Web UI sessions. API clients send a bearer token with each request instead.");
 
     @Override
     public void filterOpenAPI(OpenAPI api) {
@@ -42,7 +43,7 @@ public final class ApiDescription implements OASFilter {
                                 .type(SecurityScheme.Type.APIKEY)
                                 .in(SecurityScheme.In.COOKIE)
                                 .name("pgbaton_session")
-                                .description("The same token, once a page has logged in")));
+                                .description("The token as a session cookie, set when a user logs in to the web UI")));
         api.servers(List.of(OASFactory.createServer().url("/").description("This monitor")));
         api.security(List.of(
                 OASFactory.createSecurityRequirement().addScheme("token"),
@@ -61,7 +62,7 @@ public final class ApiDescription implements OASFilter {
     private static Schema problem() {
         return OASFactory.createSchema()
                 .addType(Schema.SchemaType.OBJECT)
-                .description("RFC 9457. error is the same line as detail, for programs of before.")
+                .description("RFC 9457 problem details. `error` duplicates `detail` for older clients.")
                 .addProperty("type", text())
                 .addProperty("title", text())
                 .addProperty("status", OASFactory.createSchema().addType(Schema.SchemaType.INTEGER))
@@ -75,7 +76,7 @@ public final class ApiDescription implements OASFilter {
 
     private static APIResponse problemAnswer() {
         return OASFactory.createAPIResponse()
-                .description("What was wrong, and what would be right")
+                .description("An error, with its cause and how to correct it")
                 .content(content(Problem.MEDIA_TYPE, OASFactory.createSchema().ref(PROBLEM)));
     }
 
@@ -89,7 +90,7 @@ public final class ApiDescription implements OASFilter {
                 .type(SecurityScheme.Type.HTTP)
                 .scheme("bearer")
                 .bearerFormat("JWT")
-                .description("`pgbaton token create` makes one. A service without credentials asks for none.");
+                .description("Create a token with `pgbaton token create`. A service that runs without credentials requires no token.");
     }
 
     private static void add(OpenAPI api, RoutedOperations.Operation routed) {
@@ -106,7 +107,7 @@ public final class ApiDescription implements OASFilter {
                         .addAPIResponse(
                                 "200",
                                 OASFactory.createAPIResponse()
-                                        .description("Done")
+                                        .description("Success")
                                         .content(content("application/json", OASFactory.createSchema()))));
         routed.placeholders()
                 .forEach(name -> operation.addParameter(

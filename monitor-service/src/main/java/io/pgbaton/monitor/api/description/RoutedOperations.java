@@ -6,36 +6,36 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// Operations that no resource of this service has: those of the login, and those it passes on to the other
-/// services.
+/// Describes the operations that have no JAX-RS resource: the session endpoints and the routes that are proxied to
+/// other services.
 final class RoutedOperations {
 
     private static final String TABLE = """
-            GET    /api/v1/session                            getSession          Login     Who is logged in, and what he may do
-            POST   /api/v1/session                            beginSession        Login     Log a page in by a token: {"token":"…"}
-            DELETE /api/v1/session                            endSession          Login     Log the page out
-            GET    /api/v1/clusters/{cluster}/view            getView             Failover  The view in force: term, primary, members, policy
-            GET    /api/v1/clusters/{cluster}/explanations    listExplanations    Failover  Why decisions fell as they did, newest first
-            GET    /api/v1/clusters/{cluster}/what-if?node    whatIf              Failover  What would happen if this node were lost
-            POST   /api/v1/clusters/{cluster}/requests        askFor              Failover  Ask for a switchover, a pause, …; with dryRun only whether it could be
-            GET    /api/v1/requests/{id}                      getRequest          Failover  How far a request has come
-            GET    /api/v1/ownership                          getOwnership        Failover  Which instance decides for which clusters
-            GET    /api/v1/deliveries?limit&before&since&event&cluster&state&target listDeliveries Notifier Who was told what, newest first
-            POST   /api/v1/deliveries/replay                  replayDeliveries    Notifier  Tell it again
-            GET    /api/v1/incidents?limit&before&since&cluster&all listIncidents Notifier What is wrong in the fleet, and who takes it on
-            POST   /api/v1/incidents/{id}/acknowledge         acknowledgeIncident Notifier  Take an incident on: {"by":"…"}
-            POST   /api/v1/incidents/{id}/resolve             resolveIncident     Notifier  Declare over what no event will end: {"by":"…"}
-            GET    /api/v1/silences                           listSilences        Notifier  Times in which people are not told of something
-            POST   /api/v1/silences                           beginSilence        Notifier  Begin one: {"clusters":"orders*","until":"…","by":"…","reason":"…"}
-            POST   /api/v1/silences/{id}/end                  endSilence          Notifier  End one before its time
-            GET    /api/v1/targets                            listTargets         Notifier  Who can be told
-            POST   /api/v1/targets/test                       testTarget          Notifier  Tell one that this is a test: {"target":"…","by":"…"}
-            GET    /api/v1/subscriptions/schema               getSchema           Notifier  The JSON Schema of subscriptions
-            POST   /api/v1/subscriptions/check                checkSubscriptions  Notifier  Whether a file is right: {"yaml":"…"}; with an event, what would be told
-            GET    /api/v1/subscriptions                      listSubscriptions   Notifier  Who hears of what, by the notifier's file or made here; the ETag is for If-Match
-            PUT    /api/v1/subscriptions?dryRun&event         replaceSubscriptions Notifier Put these in the place of all that were made here
-            PUT    /api/v1/subscriptions/{name}?dryRun&event  writeSubscription   Notifier  Make or change one: {"match":{…},"to":{…}}, as in the file
-            DELETE /api/v1/subscriptions/{name}?dryRun        removeSubscription  Notifier  Remove one that was made here
+            GET    /api/v1/session                            getSession          Login     Get the current user and their permissions
+            POST   /api/v1/session                            beginSession        Login     Start a web UI session with a token: {"token":"…"}
+            DELETE /api/v1/session                            endSession          Login     Log out of the web UI session
+            GET    /api/v1/clusters/{cluster}/view            getView             Failover  Get the current view: term, primary, members and policy
+            GET    /api/v1/clusters/{cluster}/explanations    listExplanations    Failover  List decision explanations, newest first
+            GET    /api/v1/clusters/{cluster}/what-if?node    whatIf              Failover  Simulate the failure of a node
+            POST   /api/v1/clusters/{cluster}/requests        askFor              Failover  Submit a request such as a switchover or pause; dryRun only validates it
+            GET    /api/v1/requests/{id}                      getRequest          Failover  Get the progress of a request
+            GET    /api/v1/ownership                          getOwnership        Failover  Get the assignment of clusters to failover service instances
+            GET    /api/v1/deliveries?limit&before&since&event&cluster&state&target listDeliveries Notifier List notification deliveries, newest first
+            POST   /api/v1/deliveries/replay                  replayDeliveries    Notifier  Resend notifications
+            GET    /api/v1/incidents?limit&before&since&cluster&all listIncidents Notifier List incidents and their acknowledgements
+            POST   /api/v1/incidents/{id}/acknowledge         acknowledgeIncident Notifier  Acknowledge an incident: {"by":"…"}
+            POST   /api/v1/incidents/{id}/resolve             resolveIncident     Notifier  Resolve an incident manually: {"by":"…"}
+            GET    /api/v1/silences                           listSilences        Notifier  List silences
+            POST   /api/v1/silences                           beginSilence        Notifier  Create a silence: {"clusters":"orders*","until":"…","by":"…","reason":"…"}
+            POST   /api/v1/silences/{id}/end                  endSilence          Notifier  Expire a silence early
+            GET    /api/v1/targets                            listTargets         Notifier  List receivers
+            POST   /api/v1/targets/test                       testTarget          Notifier  Send a test notification to a receiver: {"target":"…","by":"…"}
+            GET    /api/v1/subscriptions/schema               getSchema           Notifier  Get the JSON Schema of subscriptions
+            POST   /api/v1/subscriptions/check                checkSubscriptions  Notifier  Validate a file ({"yaml":"…"}) and optionally preview an event's notifications
+            GET    /api/v1/subscriptions                      listSubscriptions   Notifier  List subscriptions from the file and the API; use the ETag with If-Match
+            PUT    /api/v1/subscriptions?dryRun&event         replaceSubscriptions Notifier Replace all subscriptions that were created through the API
+            PUT    /api/v1/subscriptions/{name}?dryRun&event  writeSubscription   Notifier  Create or update a subscription: {"match":{…},"to":{…}}, as in the file
+            DELETE /api/v1/subscriptions/{name}?dryRun        removeSubscription  Notifier  Delete a subscription that was created through the API
             """;
 
     private static final Pattern LINE =
@@ -44,7 +44,7 @@ final class RoutedOperations {
 
     private RoutedOperations() {}
 
-    /// `queries` are the names of its parameters.
+    /// One operation. `queries` holds the names of its query parameters.
     record Operation(String method, String path, List<String> queries, Meaning meaning) {
 
         List<String> placeholders() {

@@ -17,9 +17,8 @@ import java.util.zip.Deflater;
 import java.util.zip.GZIPOutputStream;
 import org.jspecify.annotations.Nullable;
 
-/// JSON that is asked for again and again. It is made, and packed when it is long, on the thread that asks for
-/// it, so that no event loop has to; and it has a tag (`ETag`), so that who has it already is told no more than
-/// that.
+/// A JSON response with an `ETag`, for resources that clients poll. It is serialized and, if large, compressed on
+/// the calling thread so that the event loop is not blocked. A matching `If-None-Match` yields 304.
 public final class JsonAnswer {
 
     private static final int WORTH_PACKING = 8 * 1024;
@@ -39,10 +38,11 @@ public final class JsonAnswer {
         return new JsonAnswer(text, '"' + digest(text) + '"');
     }
 
-    /// Of one status or a list of them: the same to who asks as long as its [StatusEssence] is.
+    /// Creates a response for one status or a list of them. Its weak `ETag` changes only when the [StatusEssence]
+    /// does.
     public static JsonAnswer ofStatus(Object status) {
         byte[] text = JsonCodec.write(status);
-        // a letter for each byte: nothing has to be decoded
+        // ISO-8859-1 maps each byte to one character, which avoids decoding UTF-8.
         String essence = StatusEssence.of(new String(text, StandardCharsets.ISO_8859_1));
         return new JsonAnswer(text, "W/\"" + digest(essence.getBytes(StandardCharsets.ISO_8859_1)) + '"');
     }
@@ -52,7 +52,7 @@ public final class JsonAnswer {
             byte[] whole = MessageDigest.getInstance("SHA-256").digest(text);
             return HexFormat.of().formatHex(whole, 0, TAG_BYTES);
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
+            throw new IllegalStateException("SHA-256 is not available", e);
         }
     }
 
@@ -60,9 +60,9 @@ public final class JsonAnswer {
         return to(asked, Optional.empty());
     }
 
-    /// `link` leads to the next page.
+    /// Builds the response. `link` is the `Link` header for the next page, if there is one.
     public Response to(HttpHeaders asked, Optional<String> link) {
-        // a page that is as it was, and is not the last one any more, is news
+        // A page with unchanged content needs a new ETag once it has a next page.
         String whole = link.isEmpty() ? tag : tag.substring(0, tag.length() - 1) + "-more\"";
         if (isKnown(whole, asked.getHeaderString(HttpHeaders.IF_NONE_MATCH))) {
             return Response.notModified().header(HttpHeaders.ETAG, whole).build();
@@ -78,7 +78,7 @@ public final class JsonAnswer {
         return answer.build();
     }
 
-    /// Two tags are compared without the sign that says how exact they are (RFC 9110, 13.1.2).
+    /// Uses weak comparison, which ignores the `W/` prefix (RFC 9110, section 13.1.2).
     private static boolean isKnown(String tag, @Nullable String tags) {
         return tags != null
                 && Arrays.stream(tags.split(",", -1))
@@ -104,14 +104,14 @@ public final class JsonAnswer {
             try (GZIPOutputStream gzip = new FastGzip(bytes)) {
                 gzip.write(text);
             } catch (IOException e) {
-                throw new UncheckedIOException("memory takes everything", e);
+                throw new UncheckedIOException("Failed to compress the response in memory", e);
             }
             packed = bytes.toByteArray();
         }
         return packed;
     }
 
-    /// A fifth of the time for a fifth more bytes.
+    /// Compresses at the fastest level: about a fifth of the time for 20% more bytes.
     private static final class FastGzip extends GZIPOutputStream {
 
         FastGzip(ByteArrayOutputStream bytes) throws IOException {

@@ -8,7 +8,7 @@ import io.pgbaton.monitor.live.VisibleFleet;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/// Finds a cluster, or says which there are.
+/// Looks up a cluster, and responds with 404 and a list of known clusters if it does not exist.
 public final class KnownClusters {
 
     private static final int NAMES_SHOWN = 10;
@@ -32,6 +32,6 @@ public final class KnownClusters {
         String known = names.stream().limit(NAMES_SHOWN).map(ClusterId::name).collect(Collectors.joining(", "));
         String more = names.size() > NAMES_SHOWN ? " and %d more".formatted(names.size() - NAMES_SHOWN) : "";
         return "unknown cluster \"%s\"; %s"
-                .formatted(cluster, names.isEmpty() ? "no cluster has been heard yet" : "known: " + known + more);
+                .formatted(cluster, names.isEmpty() ? "no cluster has reported yet" : "known: " + known + more);
     }
 }

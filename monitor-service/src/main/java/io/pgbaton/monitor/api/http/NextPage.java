@@ -7,12 +7,12 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.StringJoiner;
 
-/// Where a list goes on, as the header `Link` has it (RFC 8288): the same question with a cursor.
+/// Cursor-based pagination with the `Link` header (RFC 8288). The link repeats the request with a new cursor.
 public final class NextPage {
 
     private NextPage() {}
 
-    /// `</api/v1/clusters?limit=100&after=orders>; rel="next"`
+    /// Returns a header value such as `</api/v1/clusters?limit=100&after=orders>; rel="next"`.
     public static String link(UriInfo asked, String parameter, String cursor) {
         StringJoiner query = new StringJoiner("&");
         MultivaluedMap<String, String> parameters = asked.getQueryParameters();
@@ -29,7 +29,7 @@ public final class NextPage {
         return URLEncoder.encode(text, StandardCharsets.UTF_8);
     }
 
-    /// One more than is shown was looked for, to know whether there is a next page.
+    /// Drops the extra row that callers fetch to detect whether there is a next page.
     public static <T> List<T> shown(List<T> found, int limit) {
         return found.size() > limit ? found.subList(0, limit) : found;
     }

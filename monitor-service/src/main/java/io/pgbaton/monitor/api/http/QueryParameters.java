@@ -17,7 +17,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// Query parameters as values; what cannot be one is answered with 400 and the reason.
+/// Parses query parameters. An invalid value results in status 400 with an explanation.
 public final class QueryParameters {
 
     private static final Instant END = Instant.parse("9999-12-31T00:00:00Z");
@@ -41,7 +41,7 @@ public final class QueryParameters {
             try {
                 return new NodeId(Integer.parseInt(text));
             } catch (IllegalArgumentException _) {
-                throw Refusal.badRequest("node \"%s\" is not a node id: a number, 1 or more".formatted(text));
+                throw Refusal.badRequest("node \"%s\" is not a node ID: expected a positive integer".formatted(text));
             }
         });
     }
@@ -50,7 +50,7 @@ public final class QueryParameters {
         return number("limit", number, standard, most);
     }
 
-    /// 1 to `most`.
+    /// Parses an integer from 1 to `max`.
     public static int number(String name, @Nullable String number, int standard, int most) {
         return given(number)
                 .map(text -> {
@@ -60,7 +60,7 @@ public final class QueryParameters {
                             return value;
                         }
                     } catch (NumberFormatException _) {
-                        // said below, with the range
+                        // Reported below, with the valid range.
                     }
                     throw Refusal.badRequest("%s \"%s\" is out of range: 1 to %d".formatted(name, text, most));
                 })
@@ -75,46 +75,55 @@ public final class QueryParameters {
                     return time;
                 }
             } catch (DateTimeException _) {
-                // said below, with what is one
+                // Reported below, with an example.
             }
             throw Refusal.badRequest(
-                    "%s \"%s\" is not a time: write it as 2026-01-31T23:59:59Z".formatted(name, given));
+                    "%s \"%s\" is not a valid timestamp: expected a value such as 2026-01-31T23:59:59Z".formatted(name, given));
         });
     }
 
-    /// This or worse.
+    /// Parses `true` or `false`.
+    public static boolean flag(String name, @Nullable String text, boolean standard) {
+        String value = given(text).orElse(Boolean.toString(standard));
+        if (!value.equals("true") && !value.equals("false")) {
+            throw Refusal.badRequest("%s \"%s\" is invalid: expected true or false".formatted(name, value));
+        }
+        return value.equals("true");
+    }
+
+    /// Parses a minimum severity, which defaults to `INFO`.
     public static Severity severity(@Nullable String name) {
         return word("severity", name, Severity.class).orElse(Severity.INFO);
     }
 
-    /// 0 or more.
+    /// Parses a non-negative position.
     public static OptionalLong position(String name, @Nullable String text) {
         if (given(text).isEmpty()) {
             return OptionalLong.empty();
         }
         if (!given(text).get().matches("\\d{1,18}")) {
-            throw Refusal.badRequest("%s \"%s\" is no position: 0 or more"
+            throw Refusal.badRequest("%s \"%s\" is not a valid position: expected a non-negative integer"
                     .formatted(name, given(text).get()));
         }
         return OptionalLong.of(Long.parseLong(given(text).get()));
     }
 
-    /// Where a page goes on; `parse` answers nothing for what is no such place.
+    /// Parses a pagination cursor. `parse` returns empty for a malformed one.
     public static <T> Optional<T> cursor(String name, @Nullable String text, Function<String, Optional<T>> parse) {
         return given(text)
                 .map(cursor -> parse.apply(cursor)
                         .orElseThrow(() -> Refusal.badRequest(
-                                "%s \"%s\" is no cursor: take it from the header Link of the page before"
+                                "%s \"%s\" is not a valid cursor: use the value from the Link header of the previous page"
                                         .formatted(name, cursor))));
     }
 
-    /// One of an enum's words, in any case.
+    /// Parses the name of an enum constant, ignoring case.
     public static <E extends Enum<E>> Optional<E> word(String name, @Nullable String text, Class<E> words) {
         return given(text)
                 .map(word -> Arrays.stream(words.getEnumConstants())
                         .filter(known -> known.name().equalsIgnoreCase(word.strip()))
                         .findFirst()
-                        .orElseThrow(() -> Refusal.badRequest("%s \"%s\" is none: %s"
+                        .orElseThrow(() -> Refusal.badRequest("%s \"%s\" is invalid: expected one of %s"
                                 .formatted(
                                         name,
                                         word,
@@ -123,14 +132,14 @@ public final class QueryParameters {
                                                 .collect(Collectors.joining(", "))))));
     }
 
-    /// Several, with commas between them.
+    /// Parses a comma-separated list of enum constants.
     public static <E extends Enum<E>> Set<E> words(String name, @Nullable String text, Class<E> words) {
         return Arrays.stream(given(text).orElse("").split(",", -1))
                 .flatMap(one -> word(name, one, words).stream())
                 .collect(Collectors.toUnmodifiableSet());
     }
 
-    /// `team=payments,tier=1`: all of them are meant.
+    /// Parses a selector such as `team=payments,tier=1`. All labels must match.
     public static Map<String, String> labels(@Nullable String text) {
         try {
             return Labels.parse(given(text).orElse(""));

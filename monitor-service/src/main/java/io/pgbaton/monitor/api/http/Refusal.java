@@ -6,7 +6,7 @@ import io.pgbaton.service.problem.Problem;
 import jakarta.ws.rs.WebApplicationException;
 import jakarta.ws.rs.core.Response;
 
-/// Ends a request with a line that says what was wrong and what would be right.
+/// Creates the exceptions that fail a request with a problem details response.
 public final class Refusal {
 
     private Refusal() {}
@@ -23,13 +23,13 @@ public final class Refusal {
         return with(Response.Status.NOT_FOUND, line);
     }
 
-    /// Goes on when it is allowed.
+    /// Throws unless the verdict allows the request.
     public static void unless(AccessVerdict verdict) {
         switch (verdict) {
             case AccessVerdict.Allowed _ -> {
-                // so be it
+                // Continue with the request.
             }
-            case AccessVerdict.LoginNeeded _ -> throw with(Response.Status.UNAUTHORIZED, "log in first");
+            case AccessVerdict.LoginNeeded _ -> throw with(Response.Status.UNAUTHORIZED, "authentication required");
             case AccessVerdict.Refused(String why) -> throw with(Response.Status.FORBIDDEN, why);
             case AccessVerdict.Hidden(String why) -> throw unknown(why);
         }

@@ -1,7 +1,7 @@
 package io.pgbaton.monitor.api.http;
 
-/// A status without what is another one each time it is asked for: when it was made, and how long ago each node
-/// spoke. Two that are equal say the same.
+/// Strips the fields that change on every request (the timestamp and the heartbeat ages) from status JSON, so that
+/// two statuses can be compared.
 public final class StatusEssence {
 
     private static final String MADE = "\"asOf\":";
@@ -9,8 +9,8 @@ public final class StatusEssence {
 
     private StatusEssence() {}
 
-    /// Of the JSON of one status or of many: writing it a second time would take as long as all the rest. Only a
-    /// field's name can look like these two, since a text's quotation marks are escaped and no label has a capital.
+    /// Strips the JSON of one or more statuses. It works on the text because serializing again would double the
+    /// cost. Only field names can match, because quotes inside strings are escaped and label names are lower case.
     public static String of(String json) {
         return withoutValues(withoutValues(json, MADE), AGE);
     }

@@ -12,23 +12,24 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// What a client missed while it was away, the oldest first, and from which number on it hears the rest.
+/// The events that a client missed while disconnected, oldest first, and the sequence number after which live
+/// delivery resumes.
 ///
-/// @param gap why something may be missing all the same; empty when nothing is
+/// @param gap why the list may be incomplete; empty if it is complete
 record MissedEvents(List<ClusterEvent> events, long goesOnAfter, String gap) {
 
-    /// Partitions of the log are read side by side: so much apart at most.
+    /// The maximum skew between Kafka partitions, which are read in parallel.
     private static final Duration OVERLAP = Duration.ofSeconds(10);
 
     private static final int MOST = 5_000;
 
-    /// Who was not here before begins with what happens next.
+    /// For a new client, which starts with the next event.
     static MissedEvents none(RecentEvents recent) {
         return new MissedEvents(List.of(), recent.last(), "");
     }
 
-    /// Exact as long as this run of the service remembers; else from the history, and then the last ten seconds
-    /// before the place come again.
+    /// Returns the events after a cursor. The result is exact while this process still has them in memory.
+    /// Otherwise they are read from the history database, and the ten seconds before the cursor are repeated.
     static MissedEvents since(StreamPlace place, StreamWish wish, RecentEvents recent, History history) {
         if (place.run().equals(recent.run()) && recent.after(place.number()).whole()) {
             return new MissedEvents(List.of(), place.number(), "");
@@ -45,10 +46,10 @@ record MissedEvents(List<ClusterEvent> events, long goesOnAfter, String gap) {
             List<ClusterEvent> stored = history.events(filter(wish, from));
             stored.stream().filter(wish::wants).forEach(event -> found.put(event.id(), event));
             if (stored.size() == MOST) {
-                gap = "more happened than is told again: GET /api/v1/events has the rest";
+                gap = "too many events to replay; use GET /api/v1/events to read the rest";
             }
         } catch (History.Unavailable e) {
-            gap = e.getMessage() + ": only what is in memory is told again";
+            gap = e.getMessage() + "; only the events in memory are replayed";
         }
         return new MissedEvents(
                 found.values().stream()

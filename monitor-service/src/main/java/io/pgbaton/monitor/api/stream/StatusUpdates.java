@@ -17,8 +17,8 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// Says each event, and a cluster's status when it changed. Positions and lags move all the time: they are said
-/// with the next change; where one cluster is watched, after two seconds at the latest.
+/// Streams every event, and a cluster's status whenever it changes. WAL positions and lag change constantly, so
+/// they are sent only with another change, or at least every two seconds if the client watches a single cluster.
 final class StatusUpdates implements StreamUpdates {
 
     private static final int MOST_AT_ONCE = 500;
@@ -43,7 +43,7 @@ final class StatusUpdates implements StreamUpdates {
         this.number = missed.goesOnAfter();
     }
 
-    /// `reason` is a line for a person.
+    /// Reports that events may be missing. `reason` is human-readable.
     record Gap(String reason) {}
 
     @Override
@@ -61,7 +61,8 @@ final class StatusUpdates implements StreamUpdates {
         return news;
     }
 
-    /// Their ids say the time only: who is lost among them hears these again.
+    /// Replayed events have IDs with only a timestamp, so a client that disconnects during the replay receives them
+    /// again.
     private void addMissed(MissedEvents before, List<Message> news) {
         if (!before.gap().isEmpty()) {
             news.add(new Message("gap", json(new Gap(before.gap()))));
@@ -76,7 +77,7 @@ final class StatusUpdates implements StreamUpdates {
         RecentEvents.News happened = recent.after(number);
         if (!happened.whole()) {
             news.add(new Message(
-                    "gap", json(new Gap("more happened than could be told: GET /api/v1/events has the rest"))));
+                    "gap", json(new Gap("the client fell behind and events were dropped; use GET /api/v1/events to read them"))));
         }
         for (RecentEvents.Numbered next :
                 happened.events().stream().limit(MOST_AT_ONCE).toList()) {

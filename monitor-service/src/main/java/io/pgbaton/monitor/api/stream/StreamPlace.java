@@ -5,14 +5,14 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Up to where a client was told what happened: the `id` of server-sent events, which it names when it comes
-/// back (`Last-Event-ID`). The number says it exactly to the `run` of the service that gave it, the time to all
-/// others.
+/// A client's position in the event stream, sent as the server-sent event `id` and returned in `Last-Event-ID`. The
+/// sequence number is exact but valid only for the monitor process (`run`) that issued it; other processes use the
+/// timestamp.
 record StreamPlace(String run, long number, Instant logged) {
 
     private static final Pattern ID = Pattern.compile("([0-9a-z]{1,13})\\.(\\d{1,18})\\.(\\d{1,14})");
 
-    /// Empty for what is none, such as one of an earlier version.
+    /// Returns empty if the ID is malformed, for example because an earlier version issued it.
     static Optional<StreamPlace> parse(String id) {
         Matcher parts = ID.matcher(id.strip());
         return parts.matches()

@@ -30,7 +30,7 @@ import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
-/// The picture as it changes, for programs.
+/// Streams cluster status changes and events to API clients.
 @Path("/api/v1/stream")
 @Tag(name = "Fleet")
 @Blocking
@@ -55,27 +55,27 @@ public class StreamResource {
     @Produces(MediaType.SERVER_SENT_EVENTS)
     @Operation(
             operationId = "streamChanges",
-            summary = "Server-sent events: `cluster` carries a ClusterStatus, `event` a ClusterEvent",
-            description = "Begins with the status of each cluster. Who comes back and names the last id he heard"
-                    + " (Last-Event-ID, as browsers do) first hears what happened since; a `gap` says why something may"
-                    + " be missing. A comment every 15 s keeps the line open; a client that does not read for a minute"
-                    + " is cut off and may come back.")
+            summary = "Stream server-sent events: `cluster` carries a ClusterStatus and `event` a ClusterEvent",
+            description = "The stream starts with the status of each cluster. A client that reconnects with Last-Event-ID, as"
+                    + " browsers do, first receives the events that it missed. A `gap` message explains why events may be"
+                    + " missing. A keep-alive comment is sent every 15 seconds. A client that does not read for one minute"
+                    + " is disconnected and may reconnect.")
     @APIResponse(
             responseCode = "200",
-            description = "A stream that does not end",
+            description = "A continuous event stream",
             content =
                     @Content(mediaType = MediaType.SERVER_SENT_EVENTS, schema = @Schema(implementation = String.class)))
     public Multi<OutboundSseEvent> stream(
-            @Parameter(description = "only this cluster") @QueryParam("cluster") @Nullable String cluster,
-            @Parameter(description = "only clusters with these labels: team=payments,tier=1")
+            @Parameter(description = "Filter by cluster name") @QueryParam("cluster") @Nullable String cluster,
+            @Parameter(description = "Filter by cluster labels, for example team=payments,tier=1")
                     @QueryParam("label")
                     @Nullable
                     String label,
-            @Parameter(description = "only events like this or worse: info, notice, warning, error, critical")
+            @Parameter(description = "Minimum event severity: info, notice, warning, error or critical")
                     @QueryParam("severity")
                     @Nullable
                     String severity,
-            @Parameter(description = "the last id that was heard") @HeaderParam("Last-Event-ID") @Nullable String last,
+            @Parameter(description = "The ID of the last message received") @HeaderParam("Last-Event-ID") @Nullable String last,
             @Context Sse sse) {
         Optional<ClusterId> wanted = QueryParameters.optionalCluster(cluster);
         wanted.ifPresent(name -> KnownClusters.require(fleet, name));
@@ -94,6 +94,6 @@ public class StreamResource {
                 .orElseGet(() -> new MissedEvents(
                         List.of(),
                         recent.last(),
-                        "Last-Event-ID is none that this service gave: GET /api/v1/events has what happened"));
+                        "Last-Event-ID was not issued by this service; use GET /api/v1/events to read missed events"));
     }
 }

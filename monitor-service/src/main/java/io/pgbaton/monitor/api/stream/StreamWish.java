@@ -8,10 +8,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/// What one client wants to hear of, and may.
+/// Selects the clusters and events that one client has requested and is authorized to view.
 ///
-/// @param only this cluster; empty for all that are `visible`
-/// @param least events that matter as much or more
+/// @param only the requested cluster; empty for all visible clusters
+/// @param least the minimum event severity
 record StreamWish(Optional<ClusterId> only, Predicate<ClusterId> visible, Map<String, String> labels, Severity least) {
 
     boolean wants(ClusterEvent event) {

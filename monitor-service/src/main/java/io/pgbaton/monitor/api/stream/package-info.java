@@ -1,4 +1,4 @@
-/// The picture as it changes, for programs: what each client has been told, and where it goes on.
+/// The server-sent event stream for API clients, with filtering and resumption after a reconnect.
 @NullMarked
 package io.pgbaton.monitor.api.stream;
 

@@ -10,17 +10,17 @@ import io.pgbaton.monitor.fleet.ClusterNow;
 import java.time.Duration;
 import java.util.stream.Stream;
 
-/// The failover service cannot go on without somebody's word.
+/// Finds a cluster for which the failover service is waiting for an operator's decision.
 public final class ClusterHalted implements ClusterCheck {
 
     private static final FindingKind KIND = FindingKind.of(
                     "cluster_halted",
                     Severity.CRITICAL,
-                    "no node may be promoted, and nothing goes on by itself",
+                    "the cluster is halted: no node can be promoted until an operator intervenes",
                     "The finding's details give the reason and the next step; `pgbaton cluster explain` lists the"
                             + " options. If the old primary may still be running, stop it or confirm that its host is"
                             + " down first. If the replication lag is unknown, `pgbaton cluster accept-loss` may lose"
-                            + " any amount of data: prefer to bring the old primary back.")
+                            + " any amount of data: prefer to bring the old primary back. See `docs/troubleshooting/cluster-halted.md`.")
             .leaving(Health.HALTED)
             .lasting(Duration.ofSeconds(2));
 
@@ -32,7 +32,7 @@ public final class ClusterHalted implements ClusterCheck {
     @Override
     public Stream<ClusterFinding> examine(ClusterNow now) {
         return now.view().phase() instanceof Phase.Halted halted
-                ? Stream.of(KIND.found("The cluster needs a person, because %s. %s"
+                ? Stream.of(KIND.found("The cluster is halted: %s. %s"
                         .formatted(halted.reason().meaning(), halted.advice())
                         .strip()))
                 : Stream.empty();

@@ -11,16 +11,15 @@ import io.pgbaton.monitor.fleet.ClusterNow;
 import java.time.Duration;
 import java.util.stream.Stream;
 
-/// The primary accepts writes and ends none: its commits wait for standbys that are not there, or for a name
-/// that nobody has.
+/// Finds a primary whose commits are blocked because its synchronous standbys are disconnected or do not exist.
 public final class CommitsUnconfirmed implements ClusterCheck {
 
     private static final FindingKind KIND = FindingKind.of(
                     "commits_unconfirmed",
                     Severity.CRITICAL,
-                    "the primary accepts writes and ends none: commits wait for standbys that are not there",
-                    "Bring the standbys back that `synchronous_standby_names` names, or set it right on the primary;"
-                            + " `pg_stat_replication` has the names that are there.")
+                    "commits on the primary are blocked waiting for a synchronous standby",
+                    "Reconnect the standbys listed in `synchronous_standby_names`, or correct that setting on the primary."
+                            + " `pg_stat_replication` lists the connected standbys. See `docs/troubleshooting/replication-problems.md`.")
             .leaving(Health.DOWN)
             .lasting(Duration.ofSeconds(10));
 
@@ -41,7 +40,7 @@ public final class CommitsUnconfirmed implements ClusterCheck {
                 .node(primary)
                 .unconfirmed()
                 .map(found -> KIND.found(
-                        primary, "Nothing is committed on %s: %s.".formatted(now.name(primary), found.words())))
+                        primary, "Commits on %s are blocked: %s.".formatted(now.name(primary), found.words())))
                 .stream();
     }
 }

@@ -12,15 +12,15 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// What the failover service is doing with the cluster, and why. As an event it is told only when it takes too
-/// long.
+/// Describes a failover or switchover in progress. It affects health immediately, but opens a finding only if it
+/// takes too long.
 public final class FailoverInProgress implements ClusterCheck {
 
     private static final FindingKind KIND = FindingKind.of(
                     "failover_lasting",
                     Severity.ERROR,
-                    "a failover or switchover has not ended within a minute",
-                    "`pgbaton cluster explain` says what it waits for; the events of the cluster say how far it is.")
+                    "a failover or switchover has been in progress for more than a minute",
+                    "Run `pgbaton cluster explain` to see what it is waiting for, and check the cluster's events for its progress. See `docs/troubleshooting/no-failover.md`.")
             .leaving(Health.FAILING_OVER)
             .lasting(Duration.ofMinutes(1));
 
@@ -37,12 +37,12 @@ public final class FailoverInProgress implements ClusterCheck {
     private static Optional<String> words(ClusterNow now) {
         return switch (now.view().phase()) {
             case Phase.Unregistered _, Phase.Steady _, Phase.Halted _ -> Optional.empty();
-            case Phase.Stopping _ -> Optional.of("A switchover is under way: %s is stopping.".formatted(primary(now)));
+            case Phase.Stopping _ -> Optional.of("A switchover is in progress: %s is stopping.".formatted(primary(now)));
             case Phase.Freezing freezing ->
-                Optional.of("An election for term %s is open, because %s."
+                Optional.of("An election for term %s is in progress: %s."
                         .formatted(freezing.next(), freezing.cause().meaning()));
             case Phase.Promoting _ ->
-                Optional.of("%s is being promoted under term %s."
+                Optional.of("%s is being promoted in term %s."
                         .formatted(primary(now), now.view().term()));
         };
     }

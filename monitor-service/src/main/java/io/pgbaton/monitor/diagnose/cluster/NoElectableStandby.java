@@ -11,15 +11,15 @@ import io.pgbaton.monitor.fleet.ClusterNow;
 import java.time.Duration;
 import java.util.stream.Stream;
 
-/// The next failure takes the cluster down: nobody could follow the primary.
+/// Finds a cluster in which no standby could be promoted if the primary failed.
 public final class NoElectableStandby implements ClusterCheck {
 
     private static final FindingKind KIND = FindingKind.of(
                     "no_electable_standby",
                     Severity.WARNING,
-                    "no standby could take over: the cluster is one failure from being down",
-                    "`pgbaton cluster what-if` says of each node why it may not be promoted: it is down, detached, has"
-                            + " `priority=0`, or there is none.")
+                    "no standby can be promoted, so a failure of the primary would take the cluster down",
+                    "Run `pgbaton cluster what-if` to see why each node cannot be promoted, for example because it is down,"
+                            + " disconnected or has `priority=0`. Add a standby if there is none. See `docs/troubleshooting/no-failover.md`.")
             .lasting(Duration.ofMinutes(2));
 
     @Override
@@ -31,7 +31,7 @@ public final class NoElectableStandby implements ClusterCheck {
     public Stream<ClusterFinding> examine(ClusterNow now) {
         return now.view().phase() instanceof Phase.Steady
                 ? now.view().primary().filter(_ -> !hasSuccessor(now)).stream()
-                        .map(primary -> KIND.found("No standby could take over from %s.".formatted(now.name(primary))))
+                        .map(primary -> KIND.found("No standby can be promoted if %s fails.".formatted(now.name(primary))))
                 : Stream.empty();
     }
 

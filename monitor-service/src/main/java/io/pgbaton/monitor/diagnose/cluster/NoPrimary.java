@@ -13,15 +13,15 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// The registered primary does not accept writes, or there is none.
+/// Finds a cluster that has no registered primary, or whose primary does not accept writes.
 public final class NoPrimary implements ClusterCheck {
 
     private static final FindingKind KIND = FindingKind.of(
                     "no_primary",
                     Severity.CRITICAL,
                     "no node accepts writes",
-                    "A failover begins by itself unless it is paused; `pgbaton cluster explain` says why none does. A"
-                            + " new cluster gets its first one by `pgbaton primary register`.")
+                    "Failover starts automatically unless it is paused. Run `pgbaton cluster explain` to see why it has not"
+                            + " started. For a new cluster, run `pgbaton primary register`. See `docs/troubleshooting/no-failover.md`.")
             .leaving(Health.DOWN)
             .lasting(Duration.ofSeconds(15));
 
@@ -57,9 +57,9 @@ public final class NoPrimary implements ClusterCheck {
                                     now.name(primary),
                                     StatusText.of(now, primary).substring(2)));
         }
-        // a silent agent is no dead server (rule F3)
+        // Missing heartbeats alone do not prove that the server is down (rule F3).
         return now.isHeardByAStandby(primary)
                 ? Optional.empty()
-                : Optional.of("Nothing is heard of the primary %s.".formatted(now.name(primary)));
+                : Optional.of("The primary %s is not sending heartbeats.".formatted(now.name(primary)));
     }
 }

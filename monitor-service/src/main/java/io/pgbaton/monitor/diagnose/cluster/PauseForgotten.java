@@ -10,14 +10,14 @@ import io.pgbaton.monitor.limit.Quantity;
 import java.time.Duration;
 import java.util.stream.Stream;
 
-/// Failover has been paused for longer than any maintenance takes.
+/// Finds a cluster whose automatic failover has been paused for longer than maintenance normally takes.
 public final class PauseForgotten implements ClusterCheck {
 
     private static final FindingKind KIND = FindingKind.of(
                     "pause_forgotten",
                     Severity.WARNING,
-                    "automatic failover has been paused for long",
-                    "`pgbaton service unpause`, unless it is still meant. A pause that is given an end ends by itself.")
+                    "automatic failover has been paused for a long time",
+                    "Run `pgbaton service unpause` unless the pause is still needed. A pause with an end time expires automatically. See `docs/troubleshooting/no-failover.md`.")
             .above(Quantity.SECONDS, 43_200);
 
     @Override
@@ -35,7 +35,7 @@ public final class PauseForgotten implements ClusterCheck {
     }
 
     private static String sentence(ClusterPolicy.Pause pause, long seconds) {
-        return "%s paused failover %d hours ago (%s): nobody takes over from a lost primary."
+        return "%s paused failover %d hours ago (%s). A failed primary will not be replaced."
                 .formatted(pause.by(), seconds / 3_600, pause.reason());
     }
 }

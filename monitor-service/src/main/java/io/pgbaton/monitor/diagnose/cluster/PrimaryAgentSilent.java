@@ -8,15 +8,15 @@ import io.pgbaton.monitor.diagnose.finding.FindingKind;
 import io.pgbaton.monitor.fleet.ClusterNow;
 import java.util.stream.Stream;
 
-/// A standby that still receives shows that the primary's server lives, though its agent says nothing.
+/// Finds a primary whose agent sends no heartbeats although a streaming standby shows that its server is running.
 public final class PrimaryAgentSilent implements ClusterCheck {
 
     private static final FindingKind KIND = FindingKind.of(
                     "primary_agent_silent",
                     Severity.WARNING,
-                    "the primary's agent is silent, while its server still streams",
-                    "Look at the agent (`systemctl status pgbaton-agent`) and its way to Kafka: without it the"
-                            + " server's lease ends, and the guard stops it.")
+                    "the primary's agent is not sending heartbeats, but its server is still streaming",
+                    "Check the agent (`systemctl status pgbaton-agent`) and its connection to Kafka. Without the agent, the"
+                            + " lease expires and the guard stops the server. See `docs/troubleshooting/agent-not-starting.md`.")
             .leaving(Health.DEGRADED);
 
     @Override
@@ -29,7 +29,7 @@ public final class PrimaryAgentSilent implements ClusterCheck {
         return now.view().primary().stream()
                 .filter(primary -> !now.isFresh(primary) && now.isHeardByAStandby(primary))
                 .map(primary ->
-                        KIND.found("The agent of the primary %s is silent, but a standby still receives from it."
+                        KIND.found("The agent of the primary %s is not sending heartbeats, but a standby is still streaming from its server."
                                 .formatted(now.name(primary))));
     }
 }

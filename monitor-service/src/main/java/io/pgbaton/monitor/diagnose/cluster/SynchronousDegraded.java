@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Commits should wait for a standby, and none is left: the next failover may lose some.
+/// Finds a cluster that is configured for synchronous replication but has no synchronous standby left.
 public final class SynchronousDegraded implements ClusterCheck {
 
     private static final Set<Optional<EventKind>> ABOUT_IT =
@@ -21,8 +21,8 @@ public final class SynchronousDegraded implements ClusterCheck {
     private static final FindingKind KIND = FindingKind.of(
             "synchronous_degraded",
             Severity.ERROR,
-            "commits are to wait for a standby and wait for nobody, since none is left that could confirm them",
-            "Bring a standby back that streams from the primary and may be promoted.");
+            "synchronous replication is degraded to asynchronous because no synchronous standby is available",
+            "Restore an electable standby that streams from the primary. See `docs/troubleshooting/replication-problems.md`.");
 
     @Override
     public FindingKind kind() {
@@ -32,7 +32,7 @@ public final class SynchronousDegraded implements ClusterCheck {
     @Override
     public Stream<ClusterFinding> examine(ClusterNow now) {
         return waitsForNobody(now) && lastWord(now).equals(Optional.of(EventKind.SYNCHRONOUS_DEGRADED))
-                ? Stream.of(KIND.found("Commits wait for no standby, and should: a failover now may lose some."))
+                ? Stream.of(KIND.found("No synchronous standby is available. A failover could lose committed transactions."))
                 : Stream.empty();
     }
 
@@ -44,7 +44,7 @@ public final class SynchronousDegraded implements ClusterCheck {
                 .isPresent();
     }
 
-    /// The view alone does not tell a set that is empty from one that is switched off.
+    /// The view alone does not distinguish an empty synchronous set from disabled synchronous replication.
     private static Optional<EventKind> lastWord(ClusterNow now) {
         return now.picture().recent().stream()
                 .map(event -> event.knownKind())

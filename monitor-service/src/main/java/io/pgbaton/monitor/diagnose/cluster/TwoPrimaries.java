@@ -12,16 +12,16 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// More than one node says it accepts writes: what rule S1 forbids.
+/// Finds a split-brain: more than one node reports that it accepts writes, which violates rule S1.
 public final class TwoPrimaries implements ClusterCheck {
 
     private static final FindingKind KIND = FindingKind.of(
                     "two_primaries",
                     Severity.CRITICAL,
-                    "more than one node says that it accepts writes",
-                    "Stop the one that the view does not call primary: `pgbaton node service --action stop` on its"
-                            + " host. What clients wrote there has to be brought over by hand: it is lost when the node"
-                            + " rejoins.")
+                    "split-brain: more than one node reports that it accepts writes",
+                    "Stop the node that is not the registered primary: run `pgbaton node service --action stop` on its"
+                            + " host. Recover any data written to it manually, because that data is lost when the node"
+                            + " rejoins. See `docs/troubleshooting/cluster-halted.md`.")
             .leaving(Health.HALTED)
             .lasting(Duration.ofSeconds(2));
 
@@ -37,6 +37,6 @@ public final class TwoPrimaries implements ClusterCheck {
             return Stream.empty();
         }
         String names = writers.stream().map(now::name).collect(Collectors.joining(" and "));
-        return Stream.of(KIND.found("%s both accept writes: stop the one that is not the primary.".formatted(names)));
+        return Stream.of(KIND.found("%s both accept writes. Stop the node that is not the registered primary.".formatted(names)));
     }
 }

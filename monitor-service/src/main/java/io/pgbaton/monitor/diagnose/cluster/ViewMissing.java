@@ -17,7 +17,7 @@ public final class ViewMissing implements ClusterCheck {
                     Severity.ERROR,
                     "Kafka has no view of a registered cluster, so automatic failover is unavailable",
                     "The failover service restores the view from the agents. Check that it is running and that every"
-                            + " agent can reach Kafka. Do not register the primary again. See `docs/kafka-outage.md`.")
+                            + " agent can reach Kafka. Do not register the primary again. See `docs/troubleshooting/kafka-outage.md`.")
             .leaving(Health.DEGRADED)
             .lasting(Duration.ofMinutes(1));
 
@@ -30,7 +30,7 @@ public final class ViewMissing implements ClusterCheck {
     public Stream<ClusterFinding> examine(ClusterNow now) {
         return now.isViewMissing()
                 ? Stream.of(KIND.found("Automatic failover is unavailable: the cluster's view is missing from Kafka"
-                        + " and has not been restored yet. See docs/kafka-outage.md."))
+                        + " and has not been restored yet. See docs/troubleshooting/kafka-outage.md."))
                 : Stream.empty();
     }
 }

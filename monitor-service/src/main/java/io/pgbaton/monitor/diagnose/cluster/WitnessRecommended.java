@@ -20,7 +20,7 @@ public final class WitnessRecommended implements ClusterCheck {
                     "the cluster has only two voters, so the primary stops if the standby and a Kafka broker fail"
                             + " together",
                     "Add a witness or a second electable standby in a third zone. This finding is advice: it emits no"
-                            + " event and does not affect health, the readiness score or exit codes.")
+                            + " event and does not affect health, the readiness score or exit codes. See `docs/installation/topologies.md`.")
             .lasting(Duration.ofMinutes(10));
 
     @Override

@@ -1,4 +1,5 @@
-/// The cluster as a whole: whether it has a primary, and would have one after the next failure.
+/// The checks that produce findings, one per class, and the types that describe a finding. Pure: no clock and no
+/// I/O.
 @NullMarked
 package io.pgbaton.monitor.diagnose.cluster;
 

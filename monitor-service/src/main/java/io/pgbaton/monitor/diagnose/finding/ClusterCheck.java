@@ -5,15 +5,15 @@ import io.pgbaton.monitor.fleet.ClusterNow;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// One thing that can be wrong with a cluster. Reads the picture and nothing else: `now.asOf()` is its only clock.
+/// Checks a cluster for one kind of problem. A check reads only the snapshot and uses `now.asOf()` as its clock.
 public interface ClusterCheck {
 
     FindingKind kind();
 
     Stream<ClusterFinding> examine(ClusterNow now);
 
-    /// Whether it could see at the moment that `node` has it, or the cluster when that is null: what is wrong
-    /// with one that is silent is not over.
+    /// Whether there is enough current data to evaluate the check for `node`, or for the cluster if `node` is null.
+    /// A finding on an unreachable node must not be resolved.
     default boolean sees(ClusterNow now, @Nullable NodeId node) {
         return node == null ? now.view().version() > 0 : now.isFresh(node);
     }

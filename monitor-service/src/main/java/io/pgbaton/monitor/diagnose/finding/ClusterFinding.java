@@ -3,9 +3,11 @@ package io.pgbaton.monitor.diagnose.finding;
 import io.pgbaton.contracts.id.NodeId;
 import org.jspecify.annotations.Nullable;
 
-/// What the facts add up to, as a sentence for a person. `node` is null for the cluster as a whole; `thing`
-/// tells apart several of one kind at one node, such as two slots, and is empty where there can only be one.
-/// `figure` is null where nothing is measured.
+/// The result of a check.
+///
+/// @param node the affected node; null for the cluster as a whole
+/// @param thing distinguishes findings of one kind on one node, such as two slots; otherwise empty
+/// @param figure the measured value; null if the check has no threshold
 public record ClusterFinding(
         FindingKind kind,
         @Nullable NodeId node,
@@ -13,8 +15,8 @@ public record ClusterFinding(
         String sentence,
         @Nullable Figure figure) {
 
-    /// What was measured beside its limit, both in the base unit of the kind's quantity. `isOver`: it is a
-    /// finding; else it is so close to the limit that one which was found before is not over.
+    /// A measured value and its threshold, both in the quantity's base unit. If `exceeded` is false, the value is
+    /// still close enough to the threshold to keep an open finding from resolving.
     public record Figure(double value, double limit, boolean isOver) {}
 
     public ClusterFinding about(String which) {

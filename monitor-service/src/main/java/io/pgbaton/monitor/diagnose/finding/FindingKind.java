@@ -11,10 +11,10 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// What a check looks for: its name, how much it matters, what it means, and what to do about it.
+/// The definition of a finding: its name, severity, description and advice.
 ///
-/// `health` is what it leaves the cluster with at best: OK for what is not wrong yet. `patience` is how long it
-/// has to last before it is told as an event.
+/// @param health the best health that a cluster with this finding can have; `OK` for a future risk
+/// @param patience how long the condition must persist before the finding opens
 public record FindingKind(
         String name,
         Severity severity,
@@ -25,10 +25,10 @@ public record FindingKind(
         Optional<Limit> limit) {
 
     private static final Duration SHORT = Duration.ofSeconds(30);
-    /// How far a figure has to come back before it counts as well again.
+    /// The fraction of the threshold to which a value must recover before its finding resolves.
     private static final double BACK = 0.8;
 
-    /// From which figure on it is a finding; `high`: above it, else below.
+    /// A threshold. The finding applies above it if `isUpperBound` is true, and below it otherwise.
     public record Limit(Quantity quantity, double standard, boolean high) {
 
         private boolean isOver(double figure, double limit) {
@@ -64,7 +64,7 @@ public record FindingKind(
         return new FindingKind(name, severity, health, meaning, advice, patience, Optional.of(next));
     }
 
-    /// About the cluster as a whole.
+    /// Creates a finding about the cluster as a whole.
     public ClusterFinding found(String sentence) {
         return new ClusterFinding(this, null, "", sentence, null);
     }
@@ -73,14 +73,14 @@ public record FindingKind(
         return new ClusterFinding(this, node, "", sentence, null);
     }
 
-    /// The same for whole numbers.
+    /// Compares an integer value with the threshold.
     public Stream<ClusterFinding> measured(
             ClusterNow now, @Nullable NodeId node, long figure, Supplier<String> sentence) {
         return measured(now, node, (double) figure, sentence);
     }
 
-    /// Empty while `figure` is well away from the limit that holds for `node`, or for the cluster when that is
-    /// null.
+    /// Compares a value with the threshold configured for `node`, or for the cluster if `node` is null. Returns
+    /// empty unless the value exceeds the threshold or is close to it.
     public Stream<ClusterFinding> measured(
             ClusterNow now, @Nullable NodeId node, double figure, Supplier<String> sentence) {
         Limit own = limit.orElseThrow();
@@ -92,7 +92,7 @@ public record FindingKind(
         return Stream.of(new ClusterFinding(this, node, "", sentence.get(), measured));
     }
 
-    /// Whether an operator wants to hear of it.
+    /// Whether the finding is enabled for this node or cluster.
     public boolean isWanted(ClusterNow now, @Nullable NodeId node) {
         return !Double.isNaN(now.limit(name, node, 0));
     }

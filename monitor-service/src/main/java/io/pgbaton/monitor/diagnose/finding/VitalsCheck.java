@@ -6,7 +6,8 @@ import io.pgbaton.monitor.fleet.ClusterNow;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Looks at what each server says of its long run. None of this changes how well the cluster is now.
+/// A check of each server's vitals, such as disk space and slots. These checks find future risks and do not affect
+/// the cluster's health.
 public interface VitalsCheck extends ClusterCheck {
 
     Stream<ClusterFinding> examine(ClusterNow now, NodeId node, ServerVitals vitals);

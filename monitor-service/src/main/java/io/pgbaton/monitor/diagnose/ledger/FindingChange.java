@@ -3,14 +3,14 @@ package io.pgbaton.monitor.diagnose.ledger;
 import io.pgbaton.monitor.diagnose.finding.ClusterFinding;
 import io.pgbaton.monitor.fleet.ClusterNow;
 
-/// What there is to tell about the findings of a cluster.
+/// A finding that has to be opened or resolved.
 public sealed interface FindingChange {
 
     ClusterNow now();
 
-    /// It has lasted for as long as its kind asks.
+    /// The condition has persisted for the minimum duration of its kind.
     record Opens(ClusterNow now, ClusterFinding found) implements FindingChange {}
 
-    /// It has been gone for long enough not to come back at once.
+    /// The condition has been absent long enough to rule out flapping.
     record Resolves(ClusterNow now, OpenFinding over) implements FindingChange {}
 }

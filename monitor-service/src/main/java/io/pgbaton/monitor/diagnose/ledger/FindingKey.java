@@ -4,7 +4,7 @@ import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.monitor.diagnose.finding.ClusterFinding;
 import org.jspecify.annotations.Nullable;
 
-/// What makes two findings of a cluster the same one, however its sentence and its figure change.
+/// Identifies a finding within a cluster, independently of its message and measured value.
 public record FindingKey(String finding, @Nullable NodeId node, String thing) {
 
     public static FindingKey of(ClusterFinding found) {

@@ -16,21 +16,20 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// Says when a finding is to be told and when it is over. What is open is kept elsewhere and handed in at each
-/// look; here is only since when something has been there, or gone. Pure: one thread, and time comes with the
-/// picture.
+/// Decides when findings open and resolve. It tracks only how long each condition has been present or absent; the
+/// caller passes in the open findings. It takes the time from the snapshot and is not thread-safe.
 public final class FindingLedger {
 
     static final Duration OVER_AFTER = Duration.ofSeconds(60);
-    /// One of a kind that this version does not know: another instance may be of a newer one.
+    /// Applies to finding names that this version does not know, which a newer monitor may have opened.
     static final Duration UNKNOWN_OVER_AFTER = Duration.ofDays(1);
 
     private final Map<ClusterId, Map<FindingKey, Since>> clusters = new HashMap<>();
 
-    /// Since when a finding that is not open has been there, or an open one has not.
+    /// When the condition of an unopened finding appeared, or that of an open finding disappeared.
     private record Since(Instant begun, boolean open) {}
 
-    /// Begins to count anew: for a while nobody could look.
+    /// Restarts all timers. Called when evaluation was interrupted.
     public void forget() {
         clusters.clear();
     }
@@ -82,10 +81,10 @@ public final class FindingLedger {
         return Diagnosis.check(one.key().finding()).isPresent() ? OVER_AFTER : UNKNOWN_OVER_AFTER;
     }
 
-    /// Nothing is wrong any more with a node that has left.
+    /// Whether there is enough data to resolve a finding. The findings of a removed node can always be resolved.
     private static boolean canBeSeen(ClusterNow now, FindingKey key) {
         if (now.isViewMissing() && now.view().members().isEmpty()) {
-            // most checks compare a node with the view, and find nothing without one
+            // Most checks compare a node with the view and find nothing without one.
             return false;
         }
         NodeId node = key.node();

@@ -14,17 +14,16 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// What a node's agent finds wrong with its server and its host: nobody else can see it.
+/// Reports a problem with a server or its host that only the local agent can detect.
 public final class AgentReportsProblem implements ClusterCheck {
 
     private static final FindingKind KIND = FindingKind.of(
                     "server_degraded",
                     Severity.WARNING,
-                    "a server lives, and its agent found something wrong with it or its host",
-                    "The sentence says what, and what to do.")
+                    "the server is running, but its agent reports a problem with the server or its host",
+                    "The finding's details describe the problem and how to fix it. For replication issues, see `docs/troubleshooting/replication-problems.md`.")
             .leaving(Health.DEGRADED);
 
-    /// What other checks see.
     private static final Set<Reason> SAID_BY_OTHERS = EnumSet.of(
             Reason.STANDBY_DETACHED,
             Reason.SERVER_CRASHED,

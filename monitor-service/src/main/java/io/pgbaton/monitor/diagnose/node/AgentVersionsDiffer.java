@@ -13,14 +13,14 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// An upgrade of the agents was not finished.
+/// Finds an incomplete agent upgrade.
 public final class AgentVersionsDiffer implements ClusterCheck {
 
     private static final FindingKind KIND = FindingKind.of(
                     "agent_versions_differ",
                     Severity.NOTICE,
-                    "the agents of a cluster have had different versions for an hour",
-                    "Finish the upgrade: standbys first, then the primary's agent; no server has to be stopped for it.")
+                    "the agents of a cluster have been running different versions for an hour",
+                    "Finish the upgrade: standby agents first, then the primary's agent. PostgreSQL keeps running during the upgrade. See `docs/operations/upgrades.md`.")
             .lasting(Duration.ofHours(1));
 
     @Override

@@ -13,15 +13,16 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The clocks of two hosts do not agree. No lease depends on them, but whoever reads logs does.
+/// Finds a host whose clock differs from the primary's. Leases do not depend on synchronized clocks, but comparing
+/// server logs does.
 public final class ClocksApart implements ClusterCheck {
 
     private static final FindingKind KIND = FindingKind.of(
                     "clocks_apart",
                     Severity.WARNING,
-                    "the clock of a host is far from the primary's: logs cannot be compared, and certificates and"
-                            + " recovery to a point in time go by it",
-                    "Have all hosts follow one time server (`chronyc tracking`, `timedatectl`).")
+                    "a host's clock differs from the primary's, which affects log timestamps, certificate validation and"
+                            + " point-in-time recovery",
+                    "Synchronize all hosts with the same time source, and check with `chronyc tracking` or `timedatectl`. For certificate errors, see `docs/troubleshooting/expired-certificates.md`.")
             .lasting(Duration.ofMinutes(2))
             .above(Quantity.SECONDS, 2);
 

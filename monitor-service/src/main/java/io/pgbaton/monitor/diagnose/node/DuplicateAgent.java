@@ -10,15 +10,15 @@ import io.pgbaton.monitor.fleet.ClusterNow;
 import io.pgbaton.monitor.fleet.NodePicture;
 import java.util.stream.Stream;
 
-/// An agent speaks under the id of a node for which another one is in force (rule D2): a copied agent.conf, most
-/// often. Nothing that it says is shown.
+/// Finds a second agent that uses the ID of a node that already has an active agent (rule D2). The usual cause is a
+/// copied agent.conf. The second agent's reports are ignored.
 public final class DuplicateAgent implements ClusterCheck {
 
     private static final FindingKind KIND = FindingKind.of(
                     "duplicate_agent",
                     Severity.ERROR,
-                    "two agents speak under one node id, most often since an `agent.conf` was copied",
-                    "Stop the one that is not heeded, or give it a `node_id` of its own.")
+                    "two agents use the same node ID, usually because an `agent.conf` was copied",
+                    "Stop the ignored agent, or give it a unique `node_id`. See `docs/troubleshooting/agent-not-starting.md`.")
             .leaving(Health.DEGRADED);
 
     @Override
@@ -39,7 +39,7 @@ public final class DuplicateAgent implements ClusterCheck {
                 .filter(url -> !url.isEmpty())
                 .map(" at "::concat)
                 .orElse("");
-        return "A second agent%s speaks under the node id %s of %s and is not heeded: stop it, or give it a node_id of its own."
+        return "A second agent%s uses the node ID %s of %s and is ignored. Stop it, or give it a unique node_id."
                 .formatted(where, node, now.name(node));
     }
 }

@@ -9,15 +9,15 @@ import io.pgbaton.monitor.diagnose.finding.FindingKind;
 import io.pgbaton.monitor.fleet.ClusterNow;
 import java.util.stream.Stream;
 
-/// A registered node has not been heard for some time. The primary's silence is `NoPrimary`'s.
+/// Finds a registered node that is not sending heartbeats. [NoPrimary] covers the primary.
 public final class NodeSilent implements ClusterCheck {
 
     private static final FindingKind KIND = FindingKind.of(
                     "node_silent",
                     Severity.WARNING,
-                    "nothing is heard of a registered node",
-                    "Look at its host, at its agent (`systemctl status pgbaton-agent`) and at its way to Kafka. One"
-                            + " that is gone for good: `pgbaton standby unregister`.")
+                    "a registered node is not sending heartbeats",
+                    "Check the host, the agent (`systemctl status pgbaton-agent`) and its connection to Kafka. If the node is"
+                            + " permanently gone, run `pgbaton standby unregister`. See `docs/troubleshooting/agent-not-starting.md`.")
             .leaving(Health.DEGRADED);
 
     @Override
@@ -33,10 +33,10 @@ public final class NodeSilent implements ClusterCheck {
                 .map(node -> KIND.found(node, sentence(now, node)));
     }
 
-    /// Without a number that grows: an issue that reads the same is the same issue.
+    /// The message omits the heartbeat age, so that it stays identical while the problem lasts.
     private static String sentence(ClusterNow now, NodeId node) {
         return now.node(node).heartbeat().isEmpty()
-                ? "%s has not been heard yet.".formatted(now.name(node))
-                : "Nothing is heard of %s any more.".formatted(now.name(node));
+                ? "%s has not sent a heartbeat yet.".formatted(now.name(node))
+                : "%s has stopped sending heartbeats.".formatted(now.name(node));
     }
 }

@@ -11,14 +11,14 @@ import io.pgbaton.monitor.fleet.ClusterNow;
 import java.time.Duration;
 import java.util.stream.Stream;
 
-/// A node speaks whose cluster has a primary that does not know it, or that an operator took out.
+/// Finds a node that sends heartbeats but was never registered or was unregistered by an operator.
 public final class NotRegistered implements ClusterCheck {
 
     private static final FindingKind KIND = FindingKind.of(
                     "node_not_registered",
                     Severity.WARNING,
-                    "a node speaks that the cluster does not have as a member",
-                    "`pgbaton standby register` lets it in; else stop its agent.")
+                    "a node sends heartbeats but is not a member of the cluster",
+                    "Run `pgbaton standby register` to add the node, or stop its agent. See `docs/troubleshooting/standby-not-rejoining.md`.")
             .leaving(Health.DEGRADED)
             .lasting(Duration.ofMinutes(2));
 
@@ -43,8 +43,8 @@ public final class NotRegistered implements ClusterCheck {
     private static String sentence(ClusterNow now, NodeId node) {
         boolean takenOut = now.view().policy().standingOrders().unregistered().contains(node);
         return takenOut
-                ? "%s was taken out of the cluster by an operator, and its agent still runs: stop that, or let it in again, pgbaton standby register --node-id %s."
+                ? "%s was unregistered by an operator, but its agent is still running. Stop the agent, or register the node again with pgbaton standby register --node-id %s."
                         .formatted(now.name(node), node)
-                : "%s reports but is not registered.".formatted(now.name(node));
+                : "%s is sending heartbeats but is not registered.".formatted(now.name(node));
     }
 }

@@ -10,14 +10,14 @@ import io.pgbaton.monitor.diagnose.finding.FindingKind;
 import io.pgbaton.monitor.fleet.ClusterNow;
 import java.util.stream.Stream;
 
-/// A node registered as standby runs as primary. The other way round is `NoPrimary`'s.
+/// Finds a registered standby that is running as a primary. [NoPrimary] covers the opposite case.
 public final class RoleDiffers implements ClusterCheck {
 
     private static final FindingKind KIND = FindingKind.of(
                     "role_differs",
                     Severity.ERROR,
-                    "a node that is registered as standby runs as primary",
-                    "Clients must not write there: stop it, then `pgbaton node rejoin`.")
+                    "a node is registered as a standby but is running as a primary",
+                    "Clients must not write to this node. Stop it, then run `pgbaton node rejoin`. See `docs/troubleshooting/standby-not-rejoining.md`.")
             .leaving(Health.DEGRADED);
 
     @Override
@@ -37,6 +37,6 @@ public final class RoleDiffers implements ClusterCheck {
     }
 
     private static String sentence(ClusterNow now, NodeId node) {
-        return "%s is registered as standby but runs as primary.".formatted(now.name(node));
+        return "%s is registered as a standby but is running as a primary.".formatted(now.name(node));
     }
 }

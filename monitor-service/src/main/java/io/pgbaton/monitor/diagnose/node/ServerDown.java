@@ -13,15 +13,15 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// A standby's agent says that its server does not run. The primary's is `NoPrimary`'s.
+/// Finds a standby whose agent reports that its server is not running. [NoPrimary] covers the primary.
 public final class ServerDown implements ClusterCheck {
 
     private static final FindingKind KIND = FindingKind.of(
                     "standby_down",
                     Severity.WARNING,
-                    "a standby's server does not run",
-                    "Its agent starts it again by itself, or says why it does not: `pgbaton node status`, and"
-                            + " PostgreSQL's log.")
+                    "a standby's server is not running",
+                    "The agent restarts the server automatically. If it does not, check `pgbaton node status` and the"
+                            + " server log for the reason. See `docs/troubleshooting/standby-not-rejoining.md`.")
             .leaving(Health.DEGRADED)
             .lasting(Duration.ofMinutes(1));
 
@@ -50,7 +50,7 @@ public final class ServerDown implements ClusterCheck {
             case CRASHED -> Optional.of("has crashed");
             case STARTING -> Optional.of("is starting");
             case STOPPING -> Optional.of("is stopping");
-            case HUNG -> Optional.of("does not answer its agent");
+            case HUNG -> Optional.of("is not responding to its agent");
             case REBUILDING -> Optional.of("is being rewound or cloned");
         };
     }

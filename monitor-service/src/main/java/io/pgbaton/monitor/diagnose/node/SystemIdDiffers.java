@@ -10,16 +10,16 @@ import io.pgbaton.monitor.diagnose.finding.FindingKind;
 import io.pgbaton.monitor.fleet.ClusterNow;
 import java.util.stream.Stream;
 
-/// A node's server is of another database system than the cluster's: a wrong `cluster` in its agent.conf, or another
-/// cluster's data directory. It is no second primary, and nothing of it is to be stopped.
+/// Finds a node whose system identifier differs from the cluster's, because of a wrong `cluster` setting or another
+/// cluster's data directory. Such a server is not a second primary and must not be stopped.
 public final class SystemIdDiffers implements ClusterCheck {
 
     private static final FindingKind KIND = FindingKind.of(
                     "system_id_differs",
                     Severity.ERROR,
-                    "a node's server belongs to another database cluster",
+                    "a node's server belongs to a different database cluster",
                     "Correct `cluster` or `data_directory` in its `agent.conf`, or empty the data directory and run"
-                            + " `pgbaton standby clone`.")
+                            + " `pgbaton standby clone`. See `docs/troubleshooting/standby-not-rejoining.md`.")
             .leaving(Health.DEGRADED);
 
     @Override
@@ -37,9 +37,9 @@ public final class SystemIdDiffers implements ClusterCheck {
     private static String sentence(ClusterNow now, NodeId node) {
         SystemId ours = now.view().reign().systemId();
         String theirs = now.node(node).systemId().map(SystemId::toString).orElse("unknown");
-        return ("%s has a server of another cluster: its system identifier is %s, that of %s is %s. Correct cluster or"
-                        + " data_directory in its agent.conf; or, if it is to be a standby here and its data may go, empty its"
-                        + " data directory: pgbaton standby clone --node-id %s.")
+        return ("%s belongs to a different cluster: its system identifier is %s, but that of %s is %s. Correct cluster or"
+                        + " data_directory in its agent.conf. To discard its data and make it a standby of this cluster, empty its"
+                        + " data directory and run pgbaton standby clone --node-id %s.")
                 .formatted(now.name(node), theirs, now.picture().cluster(), ours, node);
     }
 }

@@ -15,14 +15,14 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// How well a cluster would come through the loss of its primary's host at this moment. A crash of the server
-/// alone is over sooner and loses nothing.
+/// Estimates how well a cluster would survive the loss of its primary's host. Recovery from a crash of PostgreSQL
+/// alone is faster and loses no data.
 ///
-/// @param score 100 when nothing speaks against it, 0 when it could not fail over at all
-/// @param reasons what costs points, the dearest first
-/// @param expectedMillis for how long clients could not write; null when nobody would take over by himself
-/// @param expectedLossBytes how much log would be lost, 0 where commits wait for a standby; null without a
-/// successor, or while the primary's WAL position is unknown
+/// @param score 100 if the cluster is fully ready, 0 if it cannot fail over
+/// @param reasons the deductions from the score, largest first
+/// @param expectedMillis the expected write downtime; null if no automatic failover would happen
+/// @param expectedLossBytes the expected WAL loss, 0 with synchronous replication; null without a successor, or
+///   while the primary's WAL position is unknown
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record ClusterReadiness(
         int score,
@@ -31,19 +31,19 @@ public record ClusterReadiness(
         @Nullable Long expectedLossBytes) {
 
     private static final int FULL = 100;
-    /// A person has to do something first.
+    /// The penalty for a condition that an operator must clear before a failover.
     private static final int HELD = 50;
-    /// From the end of the lease to the first commit: reading up to the marker, the election and the promotion
-    /// (`./bench failover`).
+    /// The time from lease expiry to the first commit: reading up to the marker, the election and the promotion.
+    /// Measured with `./bench failover`.
     private static final long AFTER_LEASE_MILLIS = 600;
-    /// What a server replays at least, from memory: 64 MiB a second.
+    /// A conservative WAL replay rate with cached data: 64 MiB per second.
     private static final long REPLAYED_BYTES_A_MILLISECOND = (64L << 20) / 1_000;
 
-    /// What speaks against it.
+    /// A deduction from the score.
     ///
-    /// @param points how much of the score it costs, 1 to 100
-    /// @param finding its name in docs/findings.md, or `paused`, `acknowledgement_needed`,
-    /// `successor_too_far_behind`
+    /// @param points the size of the deduction, 1 to 100
+    /// @param finding a name from docs/reference/findings.md, or `paused`, `acknowledgement_needed` or
+    ///   `successor_too_far_behind`
     public record Reason(int points, String finding, String sentence) {
 
         private static Reason of(ClusterFinding found) {
@@ -58,7 +58,7 @@ public record ClusterReadiness(
         return of(now, Diagnosis.whole(now), pace);
     }
 
-    /// The same for who has had it examined already.
+    /// Computes readiness from findings that the caller has already evaluated.
     public static ClusterReadiness of(ClusterNow now, List<ClusterFinding> whole, FailoverPace pace) {
         Optional<Successor> successor = Successor.of(now);
         List<Reason> holds = holds(now, successor, pace);
@@ -78,7 +78,7 @@ public record ClusterReadiness(
                 successor.flatMap(next -> loss(now, next)).orElse(null));
     }
 
-    /// What keeps the failover service from acting by itself, beyond what is a finding.
+    /// Returns the conditions other than findings that block an automatic failover.
     private static List<Reason> holds(ClusterNow now, Optional<Successor> successor, FailoverPace pace) {
         List<Reason> holds = new ArrayList<>();
         ClusterPolicy policy = now.view().policy();
@@ -87,21 +87,21 @@ public record ClusterReadiness(
                 .ifPresent(pause -> holds.add(new Reason(
                         HELD,
                         "paused",
-                        "%s has paused failover (%s): `pgbaton service unpause`."
+                        "%s paused automatic failover (%s). Run `pgbaton service unpause` to resume it."
                                 .formatted(pause.by(), pause.reason()))));
         policy.failedOver()
                 .filter(last -> !last.acknowledged() && isRecent(last, now, pace))
                 .ifPresent(last -> holds.add(new Reason(
                         HELD,
                         "acknowledgement_needed",
-                        "It failed over less than %d min ago: the next time somebody has to acknowledge that first."
+                        "The last failover was less than %d min ago and must be acknowledged before the next one."
                                 .formatted(pace.minimumInterval().toMinutes()))));
         successor
                 .filter(next -> next.missingBytes() > pace.maximumLagBytes() && !Successor.hasAllCommits(now))
                 .ifPresent(next -> holds.add(new Reason(
                         FULL,
                         "successor_too_far_behind",
-                        "%s is the best standby and lacks %s of the log, more than a failover may lose."
+                        "The best standby, %s, is missing %s of WAL, which exceeds the maximum lag for automatic failover."
                                 .formatted(now.name(next.node()), SizeText.of(next.missingBytes())))));
         return holds;
     }

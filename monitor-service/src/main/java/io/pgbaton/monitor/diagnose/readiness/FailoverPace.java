@@ -2,19 +2,18 @@ package io.pgbaton.monitor.diagnose.readiness;
 
 import java.time.Duration;
 
-/// The settings of the failover service that say how soon it acts by itself, and when it waits for a person.
+/// The failover service's settings that determine when it fails over automatically.
 ///
-/// @param lease a primary that is silent for longer has lost the right to write
-/// @param drift how far two clocks may run apart: 0.01 is one percent
-/// @param minimumInterval a second failover within this needs an acknowledgement
-/// @param maximumLagBytes a standby that is further behind is not promoted by itself
+/// @param lease how long a primary may accept writes without renewing its lease
+/// @param drift the maximum clock rate difference between hosts; 0.01 is one percent
+/// @param minimumInterval a second failover within this interval requires an acknowledgement
+/// @param maximumLagBytes a standby that lags by more than this is not promoted automatically
 public record FailoverPace(Duration lease, double drift, Duration minimumInterval, long maximumLagBytes) {
 
-    /// The defaults.
     public static final FailoverPace STANDARD =
             new FailoverPace(Duration.ofSeconds(3), 0.01, Duration.ofMinutes(10), 16L << 20);
 
-    /// How long a silence has to last before anybody may believe in it (rule F1).
+    /// Returns how long heartbeats must be missing before the primary's lease is considered expired (rule F1).
     long silenceMillis() {
         return Math.round((double) lease.toMillis() * (1 + drift));
     }

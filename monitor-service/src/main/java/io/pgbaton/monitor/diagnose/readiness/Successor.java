@@ -11,13 +11,13 @@ import java.util.Comparator;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// The standby that would most likely take over: the one that has received most of the log.
+/// The standby most likely to be promoted: the one that has received the most WAL.
 ///
-/// @param missingBytes what the primary has written and it has not received, as both last said
-/// @param waitingBytes what it has received and has to replay before it accepts writes
+/// @param missingBytes WAL that the primary has written and the standby has not received, by their last heartbeats
+/// @param waitingBytes WAL that the standby has received and must replay before it accepts writes
 record Successor(NodeId node, long missingBytes, long waitingBytes) {
 
-    /// Empty when no standby could be promoted.
+    /// Returns empty if no standby can be promoted.
     static Optional<Successor> of(ClusterNow now) {
         return now.view().members().stream()
                 .filter(member -> member.electable()
@@ -42,8 +42,8 @@ record Successor(NodeId node, long missingBytes, long waitingBytes) {
         return new Successor(node, missing, waiting);
     }
 
-    /// After a restart PostgreSQL says it received the beginning of the segment, which may be behind what it
-    /// replayed.
+    /// After a restart, PostgreSQL reports the start of the segment as the received position, which may be behind
+    /// the replayed position.
     private static @Nullable Lsn furthest(Heartbeat.Wal wal) {
         if (wal.received() == null || wal.replayed() == null) {
             return wal.received() == null ? wal.replayed() : wal.received();
@@ -51,7 +51,7 @@ record Successor(NodeId node, long missingBytes, long waitingBytes) {
         return Lsn.furthest(wal.received(), wal.replayed());
     }
 
-    /// Whether each commit that a client was told of is on a standby that can be chosen: then its loss is none.
+    /// Whether every acknowledged commit is on an electable standby, so that a failover loses no data.
     static boolean hasAllCommits(ClusterNow now) {
         return now.view()
                 .policy()

@@ -11,14 +11,14 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Finished log is not archived: backups have a gap, and `pg_wal` grows.
+/// Finds a server that fails to archive WAL, which leaves a gap in backups and lets `pg_wal` grow.
 public final class ArchiverFailing implements VitalsCheck {
 
     private static final FindingKind KIND = FindingKind.of(
                     "archiver_failing",
                     Severity.ERROR,
-                    "`archive_command` has failed for five minutes: backups end there, and `pg_wal` grows",
-                    "PostgreSQL's log has what the command said. Never empty `pg_wal` by hand.")
+                    "`archive_command` has been failing for five minutes, so backups are incomplete and `pg_wal` is growing",
+                    "Check the server log for the command's output. Never delete files from `pg_wal` manually. See `docs/troubleshooting/replication-problems.md`.")
             .lasting(Duration.ofMinutes(5));
 
     @Override
@@ -31,6 +31,6 @@ public final class ArchiverFailing implements VitalsCheck {
         return Optional.ofNullable(vitals.archiveFailedAt()).stream()
                 .map(segment -> KIND.found(
                         node,
-                        "%s cannot archive its log: archive_command fails at %s.".formatted(now.name(node), segment)));
+                        "%s cannot archive WAL: archive_command fails for %s.".formatted(now.name(node), segment)));
     }
 }

@@ -14,15 +14,15 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// A disk is full within the time that is left to do something about it.
+/// Finds a disk that is predicted to fill up soon.
 public final class DiskFilling implements VitalsCheck {
 
     private static final FindingKind KIND = FindingKind.of(
                     "disk_filling",
                     Severity.ERROR,
-                    "a disk is full soon, if it goes on as in the last hour",
-                    "See what grows: log that a slot or a failing archive holds back, a table, the server's own log."
-                            + " PostgreSQL stops when `pg_wal` has no room left.")
+                    "a disk will soon be full at the growth rate of the last hour",
+                    "Find out what is growing: WAL retained by a slot or by failing archiving, a table, or the server log."
+                            + " PostgreSQL stops when `pg_wal` runs out of space. See `docs/troubleshooting/replication-problems.md`.")
             .below(Quantity.SECONDS, 86_400);
 
     @Override
@@ -40,13 +40,15 @@ public final class DiskFilling implements VitalsCheck {
 
     private static Stream<ClusterFinding> found(
             ClusterNow now, NodeId node, ServerVitals.Volume volume, Duration left) {
-        String when = left.isZero() ? "" : " on %s if it goes on like this".formatted(DiskForecast.hour(now, left));
-        String sentence = "The disk with %s of %s is full%s: %s are free."
+        String when = left.isZero()
+                ? "is full"
+                : "will be full on %s at the current rate".formatted(DiskForecast.hour(now, left));
+        String sentence = "The %s disk of %s %s (%s free)."
                 .formatted(volume.holds(), now.name(node), when, SizeText.of(volume.free()));
         return KIND.measured(now, node, left.toSeconds(), () -> sentence).map(found -> found.about(volume.holds()));
     }
 
-    /// Half an hour has to be seen.
+    /// The forecast needs at least half an hour of samples.
     @Override
     public boolean sees(ClusterNow now, @Nullable NodeId node) {
         return node != null

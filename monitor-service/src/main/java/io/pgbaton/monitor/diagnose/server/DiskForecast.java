@@ -9,22 +9,22 @@ import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 import java.util.Optional;
 
-/// When a server's disk is full, if it goes on filling as it does.
+/// Predicts when a server's disk will be full at its current growth rate.
 final class DiskForecast {
 
     private static final DateTimeFormatter HOUR =
             DateTimeFormatter.ofPattern("d MMM, HH:00 'UTC'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
-    /// One more segment of log does not fit.
+    /// A disk without space for one more WAL segment is considered full.
     private static final long NO_ROOM = 16L << 20;
 
     private DiskForecast() {}
 
-    /// Of the volume at this place in [ServerVitals#volumes].
+    /// Returns the time until the volume at this index in [ServerVitals#volumes] is full.
     static Optional<Duration> fullIn(ClusterNow now, NodeId node, ServerVitals vitals, int volume) {
         ServerVitals.Volume disk = vitals.volumes().get(volume);
         long free = disk.free();
-        // one that is full does not fill any more
+        // A full disk has no growth rate to extrapolate.
         if (free < NO_ROOM && disk.size() > NO_ROOM) {
             return Optional.of(Duration.ZERO);
         }

@@ -11,15 +11,15 @@ import io.pgbaton.monitor.fleet.ClusterNow;
 import io.pgbaton.monitor.limit.Quantity;
 import java.util.stream.Stream;
 
-/// A prepared transaction that nobody ends: it keeps its locks, holds vacuum back, and refuses a switchover.
+/// Finds an abandoned prepared transaction. It holds locks, delays vacuum and blocks a switchover.
 public final class PreparedTransactionOld implements VitalsCheck {
 
     private static final FindingKind KIND = FindingKind.of(
                     "prepared_transaction_old",
                     Severity.WARNING,
-                    "a transaction was prepared long ago and never ended: it holds locks, and vacuum back",
-                    "Ask its transaction manager; else `SELECT * FROM pg_prepared_xacts`, then `COMMIT PREPARED` or"
-                            + " `ROLLBACK PREPARED`.")
+                    "an old prepared transaction is holding locks and blocking vacuum",
+                    "Resolve it through its transaction manager. Otherwise find it in `pg_prepared_xacts` and run `COMMIT PREPARED` or"
+                            + " `ROLLBACK PREPARED`. See `docs/troubleshooting/replication-problems.md`.")
             .above(Quantity.SECONDS, 900);
 
     @Override
@@ -35,7 +35,7 @@ public final class PreparedTransactionOld implements VitalsCheck {
                         now,
                         node,
                         age,
-                        () -> "A transaction on %s was prepared %d minutes ago and has not ended."
+                        () -> "A transaction on %s was prepared %d minutes ago and is still open."
                                 .formatted(now.name(node), age / 60))
                 : Stream.empty();
     }

@@ -9,16 +9,16 @@ import io.pgbaton.monitor.diagnose.finding.VitalsCheck;
 import io.pgbaton.monitor.fleet.ClusterNow;
 import java.util.stream.Stream;
 
-/// `pg_rewind` could not bring this server back after it was primary: it would be copied anew.
+/// Finds a server that `pg_rewind` could not rewind after a failover, so that it would need a full clone.
 public final class RewindImpossible implements VitalsCheck {
 
     private static final FindingKind KIND = FindingKind.of(
             "rewind_impossible",
             Severity.WARNING,
-            "after a failover this server could not be rewound, and would be copied anew, which takes hours for a"
-                    + " large one",
-            "`ALTER SYSTEM SET wal_log_hints = on` and restart it, or turn data checksums on (`pg_checksums`);"
-                    + " `full_page_writes` has to be on.");
+            "a server cannot be rewound after a failover and would need a full clone, which takes hours for a"
+                    + " large database",
+            "Run `ALTER SYSTEM SET wal_log_hints = on` and restart the server, or enable data checksums with `pg_checksums`."
+                    + " `full_page_writes` must also be on. See `docs/troubleshooting/standby-not-rejoining.md`.");
 
     @Override
     public FindingKind kind() {
@@ -31,7 +31,7 @@ public final class RewindImpossible implements VitalsCheck {
         return noHints || isOff(vitals, "full_page_writes")
                 ? Stream.of(KIND.found(
                         node,
-                        "%s cannot be rewound after a failover, since %s."
+                        "%s cannot be rewound after a failover because %s."
                                 .formatted(
                                         now.name(node),
                                         noHints

@@ -14,19 +14,19 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// A server would serve otherwise than the primary does, if it took over, or could not follow it after a
-/// restart.
+/// Finds a setting that differs from the primary's. The standby would behave differently after promotion, or could
+/// fail to replicate after a restart.
 public final class SettingsDiffer implements VitalsCheck {
 
-    /// Meant to differ.
+    /// Settings that are expected to differ between nodes.
     private static final Set<String> OWN = Set.of("recovery_min_apply_delay");
 
     private static final FindingKind KIND = FindingKind.of(
                     "settings_differ",
                     Severity.WARNING,
-                    "a setting is another one on a standby than on the primary, and matters after a failover",
-                    "Set it alike on all nodes (`ALTER SYSTEM`, then restart the standbys first when it grows, the"
-                            + " primary first when it shrinks).")
+                    "a setting that affects failover differs between a standby and the primary",
+                    "Set the same value on all nodes with `ALTER SYSTEM`. Restart the standbys first when raising a value, and the"
+                            + " primary first when lowering it. See `docs/troubleshooting/replication-problems.md`.")
             .lasting(Duration.ofMinutes(10));
 
     @Override

@@ -11,7 +11,8 @@ import io.pgbaton.monitor.fleet.ClusterNow;
 import java.time.Duration;
 import java.util.stream.Stream;
 
-/// A replication slot of nobody on the primary. One of a standby that is down is that standby's matter.
+/// Finds an inactive replication slot on the primary. Slots of cluster members are skipped, because other checks
+/// report those standbys.
 public final class SlotIdle implements VitalsCheck {
 
     private static final String OF_NODE = "repmgr_slot_";
@@ -19,8 +20,8 @@ public final class SlotIdle implements VitalsCheck {
     private static final FindingKind KIND = FindingKind.of(
                     "slot_idle",
                     Severity.WARNING,
-                    "nobody has used a replication slot of the primary for an hour, and it holds log back",
-                    "Bring its consumer back, or `SELECT pg_drop_replication_slot('...')` when it is gone for good.")
+                    "a replication slot on the primary has been inactive for an hour and is retaining WAL",
+                    "Reconnect the slot's consumer. If it is permanently gone, run `SELECT pg_drop_replication_slot('...')`. See `docs/troubleshooting/replication-problems.md`.")
             .lasting(Duration.ofHours(1));
 
     @Override
@@ -36,7 +37,7 @@ public final class SlotIdle implements VitalsCheck {
                         .filter(slot -> !slot.active() && !isOfMember(now, slot.name()))
                         .map(slot -> KIND.found(
                                         node,
-                                        "Nobody uses the replication slot %s on the primary %s."
+                                        "The replication slot %s on the primary %s is inactive."
                                                 .formatted(slot.name(), now.name(node)))
                                 .about(slot.name()));
     }

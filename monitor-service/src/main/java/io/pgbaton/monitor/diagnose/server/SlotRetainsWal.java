@@ -11,15 +11,15 @@ import io.pgbaton.monitor.fleet.SizeText;
 import io.pgbaton.monitor.limit.Quantity;
 import java.util.stream.Stream;
 
-/// A replication slot holds much log back, whoever uses it.
+/// Finds a replication slot, active or not, that retains a large amount of WAL.
 public final class SlotRetainsWal implements VitalsCheck {
 
     private static final FindingKind KIND = FindingKind.of(
                     "slot_retains_wal",
                     Severity.WARNING,
-                    "a replication slot holds much log back",
-                    "Bring its consumer back, or drop the slot. `max_slot_wal_keep_size` bounds what slots may hold,"
-                            + " at the price of a consumer that has to begin anew.")
+                    "a replication slot is retaining a large amount of WAL",
+                    "Reconnect the slot's consumer, or drop the slot. `max_slot_wal_keep_size` limits the WAL that slots retain,"
+                            + " but a consumer that exceeds it must be reinitialized. See `docs/troubleshooting/replication-problems.md`.")
             .above(Quantity.BYTES, 10.0 * (1L << 30));
 
     @Override
@@ -40,13 +40,13 @@ public final class SlotRetainsWal implements VitalsCheck {
                 : DiskForecast.fullIn(now, node, vitals, vitals.volumes().size() - 1)
                         .map(left -> left.isZero()
                                 ? "; the disk is full"
-                                : "; the disk is full on " + DiskForecast.hour(now, left) + " if it goes on like this")
+                                : "; the disk will be full on " + DiskForecast.hour(now, left) + " at the current rate")
                         .orElse("");
-        return "The replication slot %s on %s%s holds %s of log back%s."
+        return "The replication slot %s on %s%s retains %s of WAL%s."
                 .formatted(
                         slot.name(),
                         now.name(node),
-                        slot.active() ? "" : ", which nobody uses,",
+                        slot.active() ? "" : " is inactive and",
                         SizeText.of(slot.retained()),
                         full);
     }

@@ -11,16 +11,16 @@ import io.pgbaton.monitor.fleet.ClusterNow;
 import io.pgbaton.monitor.limit.Quantity;
 import java.util.stream.Stream;
 
-/// The primary runs out of transaction ids, which ends all writes until it is vacuumed.
+/// Finds a primary that is approaching transaction ID wraparound, which blocks writes until it is vacuumed.
 public final class WraparoundAhead implements VitalsCheck {
 
     private static final FindingKind KIND = FindingKind.of(
                     "wraparound_ahead",
                     Severity.ERROR,
-                    "the oldest transaction that is not frozen was very many ago; at about 2,100 million the server"
-                            + " takes no more writes",
-                    "Look for what holds vacuum back: a long transaction, a prepared one, a slot with an old `xmin`, a"
-                            + " standby's feedback. Then `VACUUM (FREEZE)` the oldest tables (`age(relfrozenxid)`).")
+                    "the server is approaching transaction ID wraparound and will reject writes at an age of about"
+                            + " 2.1 billion",
+                    "Find out what is blocking vacuum: a long-running or prepared transaction, a slot with an old `xmin`, or standby"
+                            + " feedback. Then run `VACUUM (FREEZE)` on the tables with the highest `age(relfrozenxid)`. See `docs/troubleshooting/replication-problems.md`.")
             .above(Quantity.COUNT, 1_000_000_000);
 
     @Override
@@ -36,7 +36,7 @@ public final class WraparoundAhead implements VitalsCheck {
                         now,
                         node,
                         age,
-                        () -> "The oldest transaction of %s that is not frozen was %d million ago."
+                        () -> "The oldest unfrozen transaction ID on %s is %d million transactions old."
                                 .formatted(now.name(node), age / 1_000_000))
                 : Stream.empty();
     }

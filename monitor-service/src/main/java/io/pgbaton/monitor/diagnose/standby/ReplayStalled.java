@@ -10,16 +10,16 @@ import io.pgbaton.monitor.fleet.ClusterNow;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/// A standby receives and does not replay: its agent says why.
+/// Finds a standby that receives WAL but does not replay it. The agent reports the cause.
 public final class ReplayStalled implements ClusterCheck {
 
     private static final FindingKind KIND = FindingKind.of(
                     "replay_stalled",
                     Severity.WARNING,
-                    "a standby streams and replays nothing: replay is paused, a session is in its way, or a setting is"
-                            + " lower than the primary's",
-                    "`SELECT pg_wal_replay_resume()`, end the session that the sentence names, or raise the setting"
-                            + " and restart it. Until then it is chosen last in a failover.")
+                    "a standby is streaming but not replaying WAL, because replay is paused, a session blocks it, or a setting is"
+                            + " lower than on the primary",
+                    "Depending on the cause, run `SELECT pg_wal_replay_resume()`, terminate the blocking session, or raise the setting"
+                            + " and restart the standby. Until then, it is the last choice in a failover. See `docs/troubleshooting/replication-problems.md`.")
             .leaving(Health.DEGRADED);
 
     @Override

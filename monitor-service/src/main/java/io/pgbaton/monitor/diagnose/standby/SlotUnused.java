@@ -10,17 +10,17 @@ import io.pgbaton.monitor.fleet.SizeText;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/// Replication slots of nobody on a standby: most stayed behind when it was primary, and its log grows for
-/// them.
+/// Finds unused replication slots on a standby. They usually remain from when the node was the primary, and they
+/// retain WAL.
 public final class SlotUnused implements ClusterCheck {
 
     private static final FindingKind KIND = FindingKind.of(
                     "slot_unused",
                     Severity.WARNING,
-                    "a standby keeps a replication slot that nobody uses there, and log with it, until its disk is"
+                    "a standby has an unused replication slot that retains WAL until the disk is"
                             + " full",
-                    "Have its consumer connect to the primary, then `SELECT pg_drop_replication_slot('...')` on the"
-                            + " standby.")
+                    "Connect the slot's consumer to the primary, then run `SELECT pg_drop_replication_slot('...')` on the"
+                            + " standby. See `docs/troubleshooting/replication-problems.md`.")
             .leaving(Health.DEGRADED);
 
     @Override
@@ -39,8 +39,8 @@ public final class SlotUnused implements ClusterCheck {
     }
 
     private static String sentence(String node, String slot, long bytes) {
-        return ("The standby %s keeps the replication slot %s, which nobody uses there and which holds %s of log back:"
-                        + " have its consumer connect to the primary, then run SELECT pg_drop_replication_slot('%s') on %s.")
+        return ("The standby %s has the unused replication slot %s, which retains %s of WAL."
+                        + " Connect its consumer to the primary, then run SELECT pg_drop_replication_slot('%s') on %s.")
                 .formatted(node, slot, SizeText.of(bytes), slot.replace("'", "''"), node);
     }
 }

@@ -10,15 +10,16 @@ import io.pgbaton.monitor.diagnose.finding.FindingKind;
 import io.pgbaton.monitor.fleet.ClusterNow;
 import java.util.stream.Stream;
 
-/// A running standby receives from nobody, or from another node than the view says.
+/// Finds a running standby that is not streaming, or that streams from a different upstream than the view
+/// specifies.
 public final class StandbyDetached implements ClusterCheck {
 
     private static final FindingKind KIND = FindingKind.of(
                     "standby_detached",
                     Severity.WARNING,
-                    "a running standby receives from nobody, or from another node than the view says",
-                    "Its own log tells why the upstream does not serve it: a refused login (`pg_hba.conf`), log that"
-                            + " is gone there (`pgbaton node rejoin`, or `pgbaton standby clone`), no free WAL sender.")
+                    "a running standby is not streaming, or is streaming from the wrong upstream",
+                    "Check the standby's server log. Common causes are a rejected login (`pg_hba.conf`), no free WAL sender, and WAL that"
+                            + " the upstream has removed (run `pgbaton node rejoin` or `pgbaton standby clone`). See `docs/troubleshooting/replication-problems.md`.")
             .leaving(Health.DEGRADED);
 
     @Override
@@ -46,7 +47,7 @@ public final class StandbyDetached implements ClusterCheck {
         return now.node(standby).upstream().filter(actual -> !actual.equals(upstream)).stream()
                 .map(actual -> KIND.found(
                         standby,
-                        "The standby %s follows %s, and not %s as it should."
+                        "The standby %s is streaming from %s instead of %s."
                                 .formatted(now.name(standby), now.name(actual), now.name(upstream))));
     }
 }

@@ -11,18 +11,18 @@ import io.pgbaton.monitor.fleet.SizeText;
 import io.pgbaton.monitor.limit.Quantity;
 import java.util.stream.Stream;
 
-/// A standby is further behind than a failover would accept.
+/// Finds a standby whose replication lag exceeds what an automatic failover accepts.
 public final class StandbyLagging implements ClusterCheck {
 
-    /// The default of `maximum-lag-on-failover`: beyond it a standby is no candidate, so somebody should know.
+    /// Matches the default of `pgbaton.failover.maximum-lag`, above which a standby is not promoted automatically.
     private static final double LIMIT_BYTES = 16.0 * 1024 * 1024;
 
     private static final FindingKind KIND = FindingKind.of(
                     "standby_lagging",
                     Severity.WARNING,
-                    "a standby has much of the primary's log not replayed yet",
-                    "See whether log arrives (`pg_stat_wal_receiver`: network, the primary's disk) or waits to be"
-                            + " replayed (queries on the standby, its disk).")
+                    "a standby has a large amount of WAL left to replay",
+                    "Check `pg_stat_wal_receiver`. If WAL arrives slowly, check the network and the primary's disk. If replay is slow,"
+                            + " check the standby's queries and disk. See `docs/troubleshooting/replication-problems.md`.")
             .leaving(Health.DEGRADED)
             .above(Quantity.BYTES, LIMIT_BYTES);
 

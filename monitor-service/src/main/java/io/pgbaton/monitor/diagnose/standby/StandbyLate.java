@@ -11,15 +11,15 @@ import io.pgbaton.monitor.fleet.ClusterNow;
 import io.pgbaton.monitor.limit.Quantity;
 import java.util.stream.Stream;
 
-/// What a standby shows is old, beyond the delay that it was given on purpose.
+/// Finds a standby whose replay delay exceeds its configured `recovery_min_apply_delay` by more than the threshold.
 public final class StandbyLate implements VitalsCheck {
 
     private static final FindingKind KIND = FindingKind.of(
                     "standby_late",
                     Severity.WARNING,
-                    "a standby has log that it has not replayed for long, beside `recovery_min_apply_delay`",
-                    "Queries on it hold replay up until `max_standby_streaming_delay`: end them, or lower that. Else"
-                            + " its disk is too slow for what the primary writes.")
+                    "a standby's replay delay is well above its `recovery_min_apply_delay`",
+                    "Queries on the standby can delay replay by up to `max_standby_streaming_delay`. Cancel them or lower that setting."
+                            + " Otherwise, the standby's disk is too slow for the primary's write load. See `docs/troubleshooting/replication-problems.md`.")
             .above(Quantity.SECONDS, 300);
 
     @Override
@@ -38,7 +38,7 @@ public final class StandbyLate implements VitalsCheck {
                 now,
                 node,
                 late,
-                () -> "What the standby %s shows is %d minutes old.".formatted(now.name(node), late / 60));
+                () -> "The standby %s is %d minutes behind the primary.".formatted(now.name(node), late / 60));
     }
 
     private static long delayMillis(ServerVitals vitals) {

@@ -13,14 +13,14 @@ import io.pgbaton.monitor.fleet.ClusterNow;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// A running standby is on another timeline than the primary, so it does not follow it.
+/// Finds a running standby that cannot follow the primary because it is on a different timeline.
 public final class TimelineDiffers implements ClusterCheck {
 
     private static final FindingKind KIND = FindingKind.of(
                     "timeline_differs",
                     Severity.ERROR,
-                    "a running standby is on another timeline than the primary, so it does not follow it",
-                    "`pgbaton node rejoin` on it: it is rewound, or copied anew, and streams again.")
+                    "a running standby is on a different timeline and cannot follow the primary",
+                    "Run `pgbaton node rejoin` on the standby to rewind or clone it and resume streaming. See `docs/troubleshooting/standby-not-rejoining.md`.")
             .leaving(Health.DEGRADED);
 
     @Override
@@ -43,7 +43,7 @@ public final class TimelineDiffers implements ClusterCheck {
                                 .filter(actual -> !actual.equals(expected))
                                 .map(actual -> KIND.found(
                                         node,
-                                        "The standby %s is on timeline %s, the primary on %s."
+                                        "The standby %s is on timeline %s, but the primary is on timeline %s."
                                                 .formatted(now.name(node), actual, expected)))));
     }
 

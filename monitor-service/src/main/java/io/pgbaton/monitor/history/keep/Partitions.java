@@ -16,12 +16,10 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.LongStream;
 
-/// Makes partitions before they are needed, and drops those that are too old. Several monitors may do so at
-/// once.
+/// Creates and drops table partitions. Several monitors may do so concurrently.
 public final class Partitions {
 
-    /// Up to so many bytes an hour samples get an index by cluster, which makes them three times as dear to
-    /// write.
+    /// Hourly sample partitions up to this size get an index by cluster, which triples the cost of a write.
     private static final long INDEXED_BYTES = 2L << 30;
 
     private static final long HOUR_SECONDS = 3_600;
@@ -29,7 +27,7 @@ public final class Partitions {
 
     private final Set<TimedTable.Slice> known = ConcurrentHashMap.newKeySet();
 
-    /// Those that rows of these times, in seconds since 1970, need and that are not known to be there.
+    /// Returns the partitions that rows with these epoch seconds need and that are not known to exist.
     public List<TimedTable.Slice> missing(TimedTable table, LongStream seconds) {
         return seconds.map(second -> Math.floorDiv(second, HOUR_SECONDS))
                 .distinct()
@@ -39,7 +37,7 @@ public final class Partitions {
                 .toList();
     }
 
-    /// After a transaction that has made them.
+    /// Records partitions as existing. Call it after the creating transaction has committed.
     public void note(Collection<TimedTable.Slice> made) {
         known.addAll(made);
     }
@@ -64,7 +62,7 @@ public final class Partitions {
     private static boolean isSmall(Connection connection, TimedTable.Slice slice) throws SQLException {
         String sql = "SELECT coalesce(greatest(pg_relation_size(to_regclass(?)), pg_relation_size(to_regclass(?))), 0)";
         try (PreparedStatement query = connection.prepareStatement(sql)) {
-            // made ahead, when the hour before it has just begun: the one before that is whole
+            // The partition is created early in the previous hour, so only the hour before that is complete.
             query.setString(1, "repmgr." + slice.previous().name());
             query.setString(2, "repmgr." + slice.previous().previous().name());
             try (ResultSet size = query.executeQuery()) {
@@ -74,16 +72,16 @@ public final class Partitions {
         }
     }
 
-    /// Whether so many samples in a second make an hour too large for an index by cluster. The hours before do
-    /// not tell that of a new history, or of a fleet that has just grown.
+    /// Whether this sample rate makes an hourly partition too large to index. Earlier partitions do not reveal this
+    /// for a new database or a fleet that has just grown.
     public static boolean areTooManyToIndex(double samplesASecond) {
         return samplesASecond * HOUR_SECONDS * SAMPLE_BYTES >= INDEXED_BYTES;
     }
 
-    /// Takes the index by cluster from one hour of samples. It stays while somebody reads them for long: who
-    /// writes waits behind this.
+    /// Drops the per-cluster index of one sample partition. It gives up if a long query holds a lock, because
+    /// writers would queue behind it.
     public static void dropIndex(Connection connection, TimedTable.Slice samples) throws SQLException {
-        // longer than the second after which an autovacuum gives way
+        // Longer than the one second after which autovacuum releases its lock.
         execute(connection, "SET LOCAL lock_timeout = '1500ms'");
         execute(connection, """
                 DO $$ BEGIN
@@ -93,7 +91,7 @@ public final class Partitions {
                 """.formatted(samples.name()));
     }
 
-    /// Whether a cluster's samples of that time can be found without reading everybody's.
+    /// Whether the sample partition for this time has an index by cluster.
     public static boolean isIndexed(Connection connection, Instant at) throws SQLException {
         String sql = "SELECT count(*) <> 1 FROM pg_indexes WHERE schemaname = 'repmgr' AND tablename = ?";
         try (PreparedStatement query = connection.prepareStatement(sql)) {
@@ -105,8 +103,8 @@ public final class Partitions {
         }
     }
 
-    /// Drops the partitions that have only what is older than `keep`, and notes from when on the table is
-    /// whole.
+    /// Drops the partitions that contain only rows older than `keep`, and records the time from which the table is
+    /// complete.
     public void drop(Connection connection, TimedTable table, Duration keep, Instant now) throws SQLException {
         OffsetDateTime oldest = now.minus(keep).atOffset(ZoneOffset.UTC);
         List<String> tooOld = new ArrayList<>();
@@ -129,7 +127,7 @@ public final class Partitions {
             }
         }
         if (begin != null) {
-            // who reads the others must not wait behind this for long
+            // Queries on other partitions must not wait long behind the drop.
             execute(connection, "SET LOCAL lock_timeout = '2s'");
             for (String name : tooOld) {
                 execute(connection, "DROP TABLE repmgr." + name);
@@ -139,7 +137,7 @@ public final class Partitions {
         }
     }
 
-    /// Since when a table has everything; [Instant#MIN] when that is all there ever was.
+    /// Returns the time from which the table is complete, or [Instant#MIN] if nothing has been dropped.
     public static Instant wholeSince(Connection connection, TimedTable table) throws SQLException {
         String sql = "SELECT since FROM repmgr.history_begins WHERE relation = ? AND since > '-infinity'";
         try (PreparedStatement query = connection.prepareStatement(sql)) {
@@ -160,8 +158,8 @@ public final class Partitions {
         }
     }
 
-    /// Samples of before there were partitions: they go when the last one is too old, and what stands for them
-    /// is shown.
+    /// Deletes the samples from before the table was partitioned once the newest has expired. Queries then use
+    /// their rollups.
     public static void dropFormer(Connection connection, Duration keep, Instant now) throws SQLException {
         String sql = """
                 UPDATE repmgr.history_begins SET since = '-infinity'

@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
 
-/// Makes one row of a minute's samples, and one of an hour's minutes: least, most, average and last. A minute
-/// that gets rows later, after an outage, is made anew.
+/// Aggregates samples by minute and minutes by hour, keeping the minimum, maximum, average and last value. A minute
+/// that receives late rows after an outage is aggregated again.
 public final class RollUps {
 
     private static final String COLUMNS = """
@@ -24,8 +24,9 @@ public final class RollUps {
              ON CONFLICT (cluster, standby_node_id, since) DO UPDATE SET (%s) = ROW (%s)
             """.formatted(COLUMNS, "EXCLUDED." + COLUMNS.replace(", ", ", EXCLUDED."));
 
-    /// The newest row of a group is the largest array that begins with its time: no sorting. Times are `date_part`'s
-    /// seconds, since `extract` makes a `numeric` and `date_trunc` looks its zone up, for each of a million rows.
+    /// Finds each group's newest row without sorting, as the largest array that starts with the timestamp. It uses
+    /// `date_part` because `extract` returns `numeric` and `date_trunc` looks up the time zone, both of which are
+    /// slow over a million rows.
     private static final String MINUTE = """
             INSERT INTO repmgr.lag_by_minute (%s)
             SELECT cluster, standby_node_id, to_timestamp(minute * 60), newest[2], samples, applied, primary_at, standby_at,
@@ -62,7 +63,7 @@ public final class RollUps {
 
     private RollUps() {}
 
-    /// By who writes samples of these times, in seconds since 1970, in the same transaction.
+    /// Marks the minutes of these epoch seconds for rollup. Call it in the transaction that writes the samples.
     public static void due(Connection connection, LongStream seconds) throws SQLException {
         Object[] minutes = seconds.map(second -> Math.floorDiv(second, 60) * 60)
                 .distinct()
@@ -75,9 +76,8 @@ public final class RollUps {
         }
     }
 
-    /// Rolls up the newest minutes, or the newest hour, that are over and have had new rows; false when there are
-    /// none, or another monitor is at it. Who writes rows meanwhile leaves a note of his own, so that nothing
-    /// is missed.
+    /// Rolls up the newest completed minutes, or the newest completed hour, with new rows. Returns false if nothing
+    /// is due or another monitor holds the lock. Concurrent writers add their own marks, so no rows are missed.
     public static boolean next(Connection connection) throws SQLException {
         if (!isAlone(connection)) {
             return false;
@@ -116,9 +116,9 @@ public final class RollUps {
 
     private record Due(OffsetDateTime first, OffsetDateTime last) {}
 
-    /// The newest, and with it those of ten minutes: after an outage there are many. Each has been over for
-    /// `grace`, and without new rows for as long: else a history that catches up would have its minutes made
-    /// again and again. A note from the future is of a clock that was wrong.
+    /// Claims the newest due period and those within ten minutes of it, since many are due after an outage. A
+    /// period must have ended and received no rows for `grace`, so that it is not aggregated repeatedly during a
+    /// catch-up. Marks dated in the future come from a wrong clock and cause no delay.
     private static Optional<Due> takeDue(Connection connection, String span, String grace) throws SQLException {
         String sql = """
                 WITH quiet AS (SELECT since FROM repmgr.rollups_due
@@ -141,7 +141,7 @@ public final class RollUps {
         }
     }
 
-    /// Block ranges that were filled since the last vacuum would all be read.
+    /// Summarizes the BRIN ranges filled since the last vacuum, which would otherwise all be scanned.
     private static void summarize(Connection connection) throws SQLException {
         try (Statement statement = connection.createStatement()) {
             statement.execute("""
@@ -157,7 +157,7 @@ public final class RollUps {
         Partitions.make(connection, List.of(table.at(from.toInstant()), table.at(to.toInstant())));
         try (Statement settings = connection.createStatement();
                 PreparedStatement insert = connection.prepareStatement(sql)) {
-            // the groups of ten thousand clusters do not fit into the usual 4 MB
+            // The groups of 10,000 clusters do not fit in the default 4 MB.
             settings.execute("SET LOCAL work_mem = '64MB'");
             insert.setObject(1, from);
             insert.setObject(2, to);

@@ -7,7 +7,7 @@ import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
 import java.util.Locale;
 
-/// A table of the history that is cut by time. The shorter its rows are kept, the shorter its pieces, in UTC.
+/// The history tables that are partitioned by time, in UTC. Tables with shorter retention have shorter partitions.
 public enum TimedTable {
     SAMPLES("samples", ChronoUnit.HOURS, "uuuuMMdd_HH"),
     MINUTES("lag_by_minute", ChronoUnit.DAYS, "uuuuMMdd"),
@@ -29,7 +29,7 @@ public enum TimedTable {
         return relation;
     }
 
-    /// The piece that has this instant.
+    /// Returns the partition that contains this instant.
     public Slice at(Instant instant) {
         OffsetDateTime time = instant.atOffset(ZoneOffset.UTC);
         return new Slice(
@@ -39,7 +39,6 @@ public enum TimedTable {
                         : time.truncatedTo(length));
     }
 
-    /// One partition.
     public record Slice(TimedTable table, OffsetDateTime begin) {
 
         public String name() {

@@ -13,8 +13,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/// A filter as a query of `repmgr.events`, newest first: what does not matter is not asked, so that the server
-/// can use the index that fits.
+/// Translates a filter to a query on `repmgr.events`, newest first. Unused criteria are omitted so that PostgreSQL
+/// can choose the best index.
 public final class EventQuestion {
 
     private static final String SELECT = """
@@ -23,7 +23,7 @@ public final class EventQuestion {
               FROM repmgr.events
             """;
 
-    /// One that the history does not have yet is newer than those of its moment that it has.
+    /// A cursor event that is not stored yet sorts after all stored events with the same timestamp.
     private static final String BEFORE = """
             (logged, position) < (?, coalesce((SELECT position FROM repmgr.events WHERE event_id = ? AND logged = ?),
                                               9223372036854775807))""";
@@ -45,6 +45,12 @@ public final class EventQuestion {
             add("severity = ANY (?)", (Object) Arrays.stream(Severity.values())
                     .filter(severity -> severity.compareTo(filter.least()) >= 0)
                     .map(Severity::name)
+                    .toArray(String[]::new));
+        }
+        if (!filter.includeAudit()) {
+            add("event <> ALL (?)", (Object) Arrays.stream(EventKind.values())
+                    .filter(EventKind::isAudited)
+                    .map(EventKind::wireName)
                     .toArray(String[]::new));
         }
         add(filter.window());
@@ -70,7 +76,7 @@ public final class EventQuestion {
                 + "\n ORDER BY logged DESC, position DESC LIMIT ?";
     }
 
-    /// `limit` is that of the rows.
+    /// Binds the parameters and the row limit.
     public void set(PreparedStatement query, int limit) throws SQLException {
         int next = 1;
         for (Object value : values) {

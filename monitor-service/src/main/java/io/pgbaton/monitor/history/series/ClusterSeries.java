@@ -5,17 +5,17 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// A cluster's figures: of each step the worst.
+/// A cluster's time series. Each point holds the worst value in its interval.
 public record ClusterSeries(Instant from, Instant to, long stepSeconds, List<OfNode> nodes) {
 
-    /// Lists of one length; null where nothing is known.
+    /// The series of one node. All lists have the same length and contain null where there is no data.
     ///
-    /// @param at the beginning of each step, in seconds since 1970
-    /// @param lagBytes of the primary's log, what a standby has not replayed
-    /// @param applyLagBytes of that, what it has received
-    /// @param walBytesPerSecond what a primary wrote and a standby received
-    /// @param diskFreeBytes on the file system of the data directory
-    /// @param retainedWalBytes what its replication slots hold back
+    /// @param at the start of each interval, in epoch seconds
+    /// @param lagBytes WAL that the primary has written and the standby has not replayed
+    /// @param applyLagBytes WAL that the standby has received and not replayed
+    /// @param walBytesPerSecond the rate at which a primary wrote WAL or a standby received it
+    /// @param diskFreeBytes free space on the data directory's file system
+    /// @param retainedWalBytes WAL retained by replication slots
     public record OfNode(
             NodeId node,
             String name,

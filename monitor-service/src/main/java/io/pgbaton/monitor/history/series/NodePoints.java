@@ -9,15 +9,15 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// The points of one node while they are gathered from several tables.
+/// Accumulates one node's chart points from several tables.
 final class NodePoints {
 
-    /// A rate over a longer gap would be no rate.
+    /// No WAL rate is computed across a longer gap.
     private static final int MOST_STEPS = 5;
 
     private final SortedMap<Long, Point> points = new TreeMap<>();
 
-    /// `written` is a position in the log.
+    /// One point. `written` is a WAL position.
     private static final class Point {
         private @Nullable Long lag;
         private @Nullable Long applyLag;
@@ -25,7 +25,7 @@ final class NodePoints {
         private @Nullable Disk disk;
     }
 
-    /// Null is unknown.
+    /// Disk values; null if unknown.
     record Disk(
             @Nullable Long free,
             @Nullable Long size,

@@ -17,8 +17,8 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// Reads series. The database does the sums, from the coarsest rows that are fine enough, so that a day and a
-/// quarter of a year cost the same.
+/// Reads time series. The database aggregates the coarsest table with enough resolution, so a query for three
+/// months costs about the same as one for a day.
 @ApplicationScoped
 public class SeriesHistory {
 
@@ -53,7 +53,8 @@ public class SeriesHistory {
         this.database = database;
     }
 
-    /// `names` are those of the nodes that are known at the moment; the history may have more.
+    /// Reads a cluster's series. `names` resolves node names; the history may include nodes that have since been
+    /// removed.
     public ClusterSeries read(ClusterId cluster, SeriesSpan span, Function<NodeId, String> names)
             throws History.Unavailable {
         try {
@@ -79,7 +80,8 @@ public class SeriesHistory {
                         .toList());
     }
 
-    /// Samples are kept for hours and minutes for weeks; those of a large fleet cannot be found by cluster.
+    /// Returns the finest available resolution. Samples are kept for hours and minutes for weeks, and a large
+    /// fleet's samples have no index by cluster.
     private static long finest(Connection connection, SeriesSpan span) throws SQLException {
         if (span.stepSeconds() >= HOUR || span.from().isBefore(Partitions.wholeSince(connection, TimedTable.MINUTES))) {
             return HOUR;

@@ -1,4 +1,4 @@
-/// How a cluster's figures went over time, in as many points as a chart has room for.
+/// Time series for charts, downsampled to the requested number of points.
 @NullMarked
 package io.pgbaton.monitor.history.series;
 

@@ -12,12 +12,12 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 
-/// `repmgr.audit`: the events of who was allowed or refused what, each once. The database chains them.
+/// Reads and writes `repmgr.audit`, which stores each audit event once. The database computes the hash chain.
 public final class AuditTable {
 
     private AuditTable() {}
 
-    /// Leaves out events of other kinds.
+    /// Stores the audit events in the list and ignores the others.
     public static void write(Connection connection, List<ClusterEvent> events) throws SQLException {
         List<ClusterEvent> audited = events.stream()
                 .filter(event -> event.knownKind().filter(EventKind::isAudited).isPresent())
@@ -44,12 +44,12 @@ public final class AuditTable {
         return new String(JsonCodec.write(event), StandardCharsets.UTF_8);
     }
 
-    /// Those after `position`, oldest first.
+    /// Returns the entries after `position`, oldest first.
     public static List<AuditEntry> after(Connection connection, long position, int limit) throws SQLException {
         return read(connection, "WHERE position > ? ORDER BY position LIMIT ?", position, limit);
     }
 
-    /// Newest first.
+    /// Returns the latest entries, newest first.
     public static List<AuditEntry> newest(Connection connection, int limit) throws SQLException {
         return read(connection, "WHERE position > ? ORDER BY position DESC LIMIT ?", 0, limit);
     }

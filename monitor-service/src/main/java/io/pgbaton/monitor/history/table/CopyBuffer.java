@@ -7,7 +7,8 @@ import java.time.Instant;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/// Rows in PostgreSQL's binary COPY format: about a third of the work of text on both sides.
+/// Encodes rows in PostgreSQL's binary COPY format, which costs about a third as much as text on both client and
+/// server.
 final class CopyBuffer {
 
     private static final byte[] SIGNATURE = {'P', 'G', 'C', 'O', 'P', 'Y', '\n', (byte) 0xFF, '\r', '\n', 0};
@@ -17,7 +18,7 @@ final class CopyBuffer {
 
     CopyBuffer(int expectedBytes) {
         bytes = ByteBuffer.allocate(expectedBytes);
-        // no flags, no extension of the header
+        // No flags and no header extension.
         room(SIGNATURE.length + 8).put(SIGNATURE).putInt(0).putInt(0);
     }
 
@@ -46,7 +47,7 @@ final class CopyBuffer {
         int8(value == null ? null : (Long) value.bytes());
     }
 
-    /// Microseconds since the year 2000.
+    /// Writes a timestamp as microseconds since the year 2000.
     void timestamptz(@Nullable Instant value) {
         int8(
                 value == null
@@ -54,7 +55,7 @@ final class CopyBuffer {
                         : (Long) ((value.getEpochSecond() - EPOCH_2000_SECONDS) * 1_000_000 + value.getNano() / 1_000));
     }
 
-    /// Bytes that are not taken yet.
+    /// Returns the number of buffered bytes.
     int size() {
         return bytes.position();
     }
@@ -65,7 +66,7 @@ final class CopyBuffer {
         return taken;
     }
 
-    /// What is not taken yet, and the mark of the end.
+    /// Returns the buffered bytes followed by the trailer.
     byte[] end() {
         room(Short.BYTES).putShort((short) -1);
         return take();

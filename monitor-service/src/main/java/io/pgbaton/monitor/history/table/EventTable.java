@@ -29,7 +29,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// `repmgr.events`: every event once, also of kinds this version does not know.
+/// Reads and writes `repmgr.events`, which stores each event once, including types that this version does not know.
 public final class EventTable {
 
     private static final ObjectMapper JSON = JsonCodec.mapper();
@@ -38,7 +38,7 @@ public final class EventTable {
 
     private EventTable() {}
 
-    /// One statement a batch; an event whose id is there already is left out. The order of the batch is kept.
+    /// Inserts a batch in order with one statement, skipping events whose ID is already stored.
     public static long write(Connection connection, List<ClusterEvent> events) throws SQLException {
         String sql = """
                 INSERT INTO repmgr.events (cluster, node_id, event, successful, event_timestamp, details,
@@ -82,7 +82,7 @@ public final class EventTable {
         }
     }
 
-    /// One array parameter after the other.
+    /// Binds one array parameter per column, in order.
     private static final class Columns {
         private final Connection connection;
         private final PreparedStatement insert;
@@ -101,7 +101,8 @@ public final class EventTable {
         }
     }
 
-    /// As many as are wanted, as long as there are any: who gets less takes them for the last ones.
+    /// Returns a full page whenever enough events exist, even if some rows are invalid. Callers treat a short page
+    /// as the last one.
     public static List<ClusterEvent> read(Connection connection, EventFilter filter) throws SQLException {
         EventQuestion question = new EventQuestion(filter);
         try (PreparedStatement query = connection.prepareStatement(question.sql())) {
@@ -129,7 +130,8 @@ public final class EventTable {
         }
     }
 
-    /// Empty for a row that makes no event: of an earlier version that took any id, or written by hand.
+    /// Returns empty for an invalid row, such as one inserted manually or by an earlier version that did not
+    /// validate IDs.
     private static Optional<ClusterEvent> event(ResultSet row) throws SQLException {
         try {
             return Optional.of(readEvent(row));
@@ -175,7 +177,7 @@ public final class EventTable {
         try {
             return clean(JSON.writeValueAsString(data).replace("\\u0000", ""));
         } catch (JsonProcessingException e) {
-            throw new IllegalStateException("a map of strings is always JSON", e);
+            throw new IllegalStateException("Failed to serialize event data", e);
         }
     }
 
@@ -183,11 +185,11 @@ public final class EventTable {
         try {
             return JSON.readValue(json, DATA);
         } catch (JsonProcessingException e) {
-            throw new SQLException("repmgr.events.data is no map of strings: " + e.getOriginalMessage(), e);
+            throw new SQLException("repmgr.events.data is not a map of strings: " + e.getOriginalMessage(), e);
         }
     }
 
-    /// PostgreSQL's text cannot hold a zero character.
+    /// PostgreSQL's `text` type cannot store NUL characters.
     private static String clean(String text) {
         return text.indexOf('\0') < 0 ? text : text.replace("\0", "");
     }

@@ -18,7 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// `repmgr.findings`: what is open, and what was.
+/// Reads and writes `repmgr.findings`, which holds open and resolved findings.
 public final class FindingTable {
 
     private static final int WHOLE_CLUSTER = 0;
@@ -48,7 +48,7 @@ public final class FindingTable {
         }
     }
 
-    /// False when another monitor has opened it already.
+    /// Returns false if another monitor has already opened the finding.
     public static boolean open(Connection connection, OpenFinding one, ClusterFinding.@Nullable Figure figure)
             throws SQLException {
         String sql = """
@@ -73,7 +73,7 @@ public final class FindingTable {
         }
     }
 
-    /// False when another monitor has resolved it already.
+    /// Returns false if another monitor has already resolved the finding.
     public static boolean resolve(Connection connection, OpenFinding one, Instant at) throws SQLException {
         String sql = "UPDATE repmgr.findings SET resolved = ? WHERE finding_id = ? AND resolved IS NULL";
         try (PreparedStatement update = connection.prepareStatement(sql)) {
@@ -83,7 +83,7 @@ public final class FindingTable {
         }
     }
 
-    /// What was measured when it was opened; null where nothing was.
+    /// Returns the value measured when the finding opened, or null if there is none.
     public static ClusterFinding.@Nullable Figure figure(Connection connection, OpenFinding one) throws SQLException {
         String sql = "SELECT figure, threshold FROM repmgr.findings WHERE finding_id = ? AND figure IS NOT NULL";
         try (PreparedStatement query = connection.prepareStatement(sql)) {

@@ -16,14 +16,14 @@ import org.flywaydb.core.api.FlywayException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The history's PostgreSQL, which may be down at any time, also when the service starts: then its schema is made
-/// when it comes. Says once that it is gone and once that it is back.
+/// Runs transactions on the history database, which may be down at any time. If it is down at startup, the schema
+/// is migrated when it becomes available. The start and end of each outage are logged once.
 @ApplicationScoped
 public class HistoryDatabase {
 
     private static final Logger LOG = LoggerFactory.getLogger(HistoryDatabase.class);
 
-    /// SQLSTATE of a connection that cannot be had now.
+    /// The SQLSTATE for a connection that cannot be established.
     private static final String CONNECTION_UNABLE = "08001";
 
     private static final int PATIENCE_SECONDS = 5;
@@ -41,23 +41,23 @@ public class HistoryDatabase {
     private volatile boolean down = true;
     private volatile boolean said;
 
-    /// The gauge asks only when metrics are read.
+    /// `this` escapes only to the gauge, which is not read until metrics are scraped.
     @SuppressWarnings("this-escape")
     public HistoryDatabase(DataSource source, Flyway flyway, MeterRegistry metrics) {
         this.source = source;
         this.flyway = flyway;
         Gauge.builder("pgbaton.history.up", this, database -> database.isUp() ? 1 : 0)
-                .description("Whether the history database answered last time")
+                .description("Whether the last access to the history database succeeded")
                 .register(metrics);
     }
 
-    /// What is done in one transaction.
+    /// The body of a transaction.
     @FunctionalInterface
     public interface Work<T> {
         T in(Connection connection) throws SQLException;
     }
 
-    /// One attempt, all or nothing.
+    /// Runs the work in one transaction, without retrying.
     public <T> T transact(Work<T> work) throws SQLException {
         try {
             migrate();
@@ -94,14 +94,14 @@ public class HistoryDatabase {
         }
     }
 
-    /// By one caller at a time. Others wait for him, but not each for all before: while the database is away there
-    /// could be many, and they hold the threads that answer what needs no database.
+    /// Migrates the schema under a lock with a timeout. During an outage many callers could queue here and exhaust
+    /// the threads that serve requests that need no database.
     private void migrate() throws SQLException {
         if (migrated) {
             return;
         }
         if (!isMyTurn()) {
-            throw new SQLException("its schema is not there yet", CONNECTION_UNABLE);
+            throw new SQLException("the schema has not been created yet", CONNECTION_UNABLE);
         }
         try {
             migrateAlone();
@@ -123,17 +123,17 @@ public class HistoryDatabase {
         if (migrated) {
             return;
         }
-        // fails fast, and with a clearer message than Flyway's, when nobody answers
+        // Fails fast, with a clearer message than Flyway's, if the database is unreachable.
         source.getConnection().close();
         try {
             flyway.migrate();
             migrated = true;
         } catch (FlywayException e) {
-            throw new SQLException("cannot make the schema repmgr: " + oneLine(e), e);
+            throw new SQLException("failed to migrate the repmgr schema: " + oneLine(e), e);
         }
     }
 
-    /// Whether somebody has just waited for it in vain. Who has another answer gives that: to find out anew takes
+    /// Whether an access has just failed. Callers with a fallback use it, because another attempt would take
     /// seconds.
     public boolean failedLately() {
         return down && System.nanoTime() - failedNanos < LATELY_NANOS;
@@ -146,7 +146,7 @@ public class HistoryDatabase {
     private synchronized void noteUp() {
         if (down && said) {
             Duration outage = Duration.ofNanos(System.nanoTime() - downSinceNanos);
-            LOG.info("the history database is back after {} s; catching up", outage.toSeconds());
+            LOG.info("The history database is available again after {} s; catching up from Kafka", outage.toSeconds());
         }
         down = false;
         said = false;
@@ -156,13 +156,14 @@ public class HistoryDatabase {
         if (!said) {
             said = true;
             downSinceNanos = System.nanoTime();
-            LOG.warn("the history database does not answer: {}; what it misses waits in Kafka", oneLine(why));
+            LOG.warn("Cannot reach the history database: {}. Records stay in Kafka and will be stored when it is available again.", oneLine(why));
         }
         failedNanos = System.nanoTime();
         down = true;
     }
 
-    /// Everything but what is wrong with the rows themselves: bad data, a broken constraint, a value too large.
+    /// Whether the error is anything other than a problem with the rows: invalid data, a constraint violation or an
+    /// oversized value.
     public static boolean isUnreachable(SQLException e) {
         String state = e.getSQLState();
         return state == null || ROWS_REFUSED.stream().noneMatch(state::startsWith);

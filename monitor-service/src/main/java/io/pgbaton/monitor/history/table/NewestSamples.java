@@ -14,8 +14,8 @@ import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// `repmgr.newest_samples`: the last one of each standby. Written with each batch of a small fleet, and every
-/// few seconds for a large one. Used by one thread.
+/// Maintains `repmgr.newest_samples`, the latest sample of each standby. It is written with every batch for a small
+/// fleet, and every few seconds for a large one. Not thread-safe.
 public final class NewestSamples {
 
     private static final int SMALL = 1_000;
@@ -40,8 +40,8 @@ public final class NewestSamples {
 
     private record Standby(ClusterId cluster, NodeId node) {}
 
-    /// A standby's newest sample as plain numbers, which are overwritten: to keep each sample of a large fleet until
-    /// the next one comes would give the garbage collector a quarter of a million objects to move in each pause.
+    /// A standby's latest sample as mutable primitives. Retaining sample objects would make each GC pause copy
+    /// about 250,000 objects in a large fleet.
     private static final class Waiting {
 
         private static final long NONE = Long.MIN_VALUE;
@@ -91,7 +91,7 @@ public final class NewestSamples {
         }
     }
 
-    /// What a transaction that fails takes with it is made good by the next samples.
+    /// Samples lost with a failed transaction are replaced by the next ones.
     public void write(Connection connection, List<Sample> samples) throws SQLException {
         for (Sample sample : samples) {
             Waiting newest =
@@ -104,7 +104,7 @@ public final class NewestSamples {
         }
         writtenNanos = System.nanoTime();
         waiting = 0;
-        // who has said nothing since the last time
+        // Forget standbys that have not reported since the last write.
         standbys.values().removeIf(standby -> standby.isWritten);
         upsert(
                 connection,

@@ -13,11 +13,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// One row of `repmgr.nodes`, as the view and the heartbeats have it now.
+/// A row of `repmgr.nodes`, derived from the view and the latest heartbeats.
 public record NodeRow(
         ClusterId cluster, NodeId node, @Nullable NodeId upstream, Registered registered, NodeProfile profile) {
 
-    /// `type` in repmgr's words; `active` while its agent says that its server runs.
+    /// `type` uses repmgr's names. `active` is true while the agent reports that its server is running.
     record Registered(String type, boolean active) {}
 
     private static final Pattern USER = Pattern.compile("(?:^|\\s)user\\s*=\\s*'?([^\\s']+)");

@@ -8,12 +8,12 @@ import java.sql.Types;
 import java.util.Collection;
 import java.util.List;
 
-/// `repmgr.nodes`: a state, not a log, so it is simply written again as it is now.
+/// Writes `repmgr.nodes`. The table holds only the current state, so rows are overwritten.
 public final class NodeTable {
 
     private NodeTable() {}
 
-    /// The rows of one cluster, all of them.
+    /// All rows of one cluster.
     public record ClusterRows(ClusterId cluster, List<NodeRow> rows) {}
 
     public static long write(Connection connection, Collection<ClusterRows> changed) throws SQLException {
@@ -60,7 +60,7 @@ public final class NodeTable {
         insert.setString(10, row.replicationUser());
     }
 
-    /// Nodes that are no members any more.
+    /// Deletes the nodes that have left their cluster.
     private static void forget(Connection connection, Collection<ClusterRows> changed) throws SQLException {
         String sql = "DELETE FROM repmgr.nodes WHERE cluster = ? AND node_id <> ALL (?)";
         try (PreparedStatement delete = connection.prepareStatement(sql)) {

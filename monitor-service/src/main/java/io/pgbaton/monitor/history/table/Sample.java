@@ -6,11 +6,11 @@ import io.pgbaton.contracts.id.NodeId;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/// One row of `repmgr.samples`: how far a standby was behind when it said so.
+/// A row of `repmgr.samples`: a standby's replication progress at the time of one heartbeat.
 public record Sample(ClusterId cluster, NodeId primary, NodeId standby, Instant at, Progress progress) {
 
-    /// `primaryAt` is where the primary's log ended as far as was known then; `standbyAt` what the standby had
-    /// received; `applied` the time of its last replayed commit.
+    /// WAL positions. `primaryAt` is the primary's last known write position, `standbyAt` is the standby's receive
+    /// position, and `applied` is the time of its last replayed commit.
     public record Progress(
             Lsn primaryAt,
             @Nullable Lsn standbyAt,

@@ -23,25 +23,25 @@ import org.jspecify.annotations.Nullable;
 import org.postgresql.PGConnection;
 import org.postgresql.copy.CopyIn;
 
-/// `repmgr.samples`: written with COPY, read for charts.
+/// Writes `repmgr.samples` with COPY and reads it for charts.
 public final class SampleTable {
 
-    /// The column that says when.
+    /// The timestamp column.
     public static final String TIME = "last_monitor_time";
 
     private static final String COLUMNS = """
             cluster, primary_node_id, standby_node_id, last_monitor_time, last_apply_time, \
             last_wal_primary_location, last_wal_standby_location, replication_lag, apply_lag""";
     private static final int COLUMN_COUNT = 9;
-    /// What is sent at a time: the server writes it while more is made.
+    /// Rows are sent in chunks, so that the server writes one while the next is encoded.
     private static final int PIECE_BYTES = 64 << 10;
 
     private SampleTable() {}
 
-    /// Which samples to read: `limit` newest, answered oldest first.
+    /// Selects the newest `limit` samples of a period. They are returned oldest first.
     public record Range(ClusterId cluster, Optional<NodeId> standby, Instant from, Instant to, int limit) {
 
-        /// The finest rows of which the period has no more than may be answered.
+        /// Returns the finest resolution at which the period fits within the limit.
         private Resolution resolution() {
             long seconds = Duration.between(from, to).toSeconds();
             if (seconds <= Resolution.SAMPLES.longestSeconds) {
@@ -53,7 +53,7 @@ public final class SampleTable {
         }
     }
 
-    /// Where a chart's points come from. Of a minute and an hour it shows the worst.
+    /// The source table of a query. The rollup tables supply the maximum of each minute or hour.
     private enum Resolution {
         SAMPLES(3_600, TIME, ChronoUnit.NANOS, """
                 SELECT last_monitor_time, primary_node_id, standby_node_id, replication_lag, apply_lag
@@ -67,7 +67,7 @@ public final class SampleTable {
                 """);
 
         private final long longestSeconds;
-        /// A row stands at the beginning of its minute or hour.
+        /// A rollup row is dated at the start of its minute or hour.
         private final ChronoUnit unit;
 
         private final String sql;
@@ -82,7 +82,7 @@ public final class SampleTable {
         }
     }
 
-    /// In the caller's transaction.
+    /// Writes samples in the caller's transaction.
     public static long write(Connection connection, List<Sample> samples) throws SQLException {
         long written = copy(connection, samples);
         RollUps.due(connection, samples.stream().mapToLong(sample -> sample.at().getEpochSecond()));
@@ -105,7 +105,7 @@ public final class SampleTable {
             send(buffer.end(), copy);
             return copy.endCopy();
         } finally {
-            // or the connection would wait for more rows, and take no rollback
+            // Otherwise the connection would keep waiting for rows and could not roll back.
             if (copy.isActive()) {
                 copy.cancelCopy();
             }
@@ -116,7 +116,7 @@ public final class SampleTable {
         copy.writeToCopy(piece, 0, piece.length);
     }
 
-    /// As one binary COPY has them.
+    /// Encodes samples as one binary COPY stream.
     public static byte[] rows(List<Sample> samples) {
         CopyBuffer buffer = new CopyBuffer(PIECE_BYTES);
         samples.forEach(sample -> add(sample, buffer));
@@ -156,7 +156,7 @@ public final class SampleTable {
         }
     }
 
-    /// What is too old for one table stands in the next coarser one.
+    /// Falls back to a coarser table if the finer one does not cover the period.
     private static Resolution kept(Connection connection, Range range) throws SQLException {
         Resolution wanted = range.resolution();
         if (wanted == Resolution.SAMPLES

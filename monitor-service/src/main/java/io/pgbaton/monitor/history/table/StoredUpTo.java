@@ -8,19 +8,21 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// `repmgr.positions`: how far each partition of a topic is stored. It moves in the transaction that stores the
-/// rows, and only from where the reader began: so each record is stored once, whoever else reads the same.
+/// Reads and updates `repmgr.positions`, the stored offset of each Kafka partition. An offset advances by
+/// compare-and-set in the transaction that stores the rows, so each record is stored exactly once even with several
+/// monitors.
 public final class StoredUpTo {
 
     private StoredUpTo() {}
 
-    /// What was read of a topic: by partition from which offset to which (exclusive).
+    /// The offsets of one batch, by partition.
     public record Span(String topic, Map<Integer, Step> steps) {
 
-        /// Of rows that come from elsewhere.
+        /// For rows that do not come from Kafka.
         public static final Span NONE = new Span("", Map.of());
 
-        /// `from` is where the partition was stored up to when this was read; -1 for not at all.
+        /// An offset range. `from` is the stored offset when the batch was read, or -1 if there was none. `to` is
+        /// exclusive.
         public record Step(long from, long to) {}
 
         public Span {
@@ -42,8 +44,8 @@ public final class StoredUpTo {
         }
     }
 
-    /// False when another reader was faster, or the database has lost what it had: then the transaction must not be
-    /// committed.
+    /// Advances the offsets. Returns false if another monitor advanced them first or the database has lost them;
+    /// the transaction must then be rolled back.
     public static boolean advance(Connection connection, Span read) throws SQLException {
         String sql = """
                 INSERT INTO repmgr.positions AS p (topic, partition, next_offset)
@@ -58,7 +60,7 @@ public final class StoredUpTo {
             return true;
         }
         try (PreparedStatement upsert = connection.prepareStatement(sql)) {
-            // in one order, so that no two readers wait for each other
+            // A fixed order prevents deadlocks between monitors.
             for (Map.Entry<Integer, Span.Step> partition : new TreeMap<>(read.steps()).entrySet()) {
                 upsert.setString(1, read.topic());
                 upsert.setInt(2, partition.getKey());

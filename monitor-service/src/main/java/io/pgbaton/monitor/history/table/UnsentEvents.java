@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 
-/// `repmgr.unsent_events`: what this service has to tell, until the bus has it.
+/// The transactional outbox `repmgr.unsent_events`, which holds the monitor's events until Kafka acknowledges them.
 public final class UnsentEvents {
 
     private static final int AT_ONCE = 500;
@@ -27,7 +27,7 @@ public final class UnsentEvents {
         }
     }
 
-    /// The oldest ones, which nobody else sends until the end of the transaction.
+    /// Returns the oldest events and locks them until the transaction ends.
     public static List<ClusterEvent> take(Connection connection) throws SQLException {
         String sql = "SELECT event FROM repmgr.unsent_events ORDER BY position LIMIT ? FOR UPDATE SKIP LOCKED";
         try (PreparedStatement query = connection.prepareStatement(sql)) {

@@ -1,4 +1,4 @@
-/// The history's database and its tables, under repmgr's names: how rows are written and read.
+/// SQL access to the history database: tables with repmgr-compatible names, their partitions and their rollups.
 @NullMarked
 package io.pgbaton.monitor.history.table;
 

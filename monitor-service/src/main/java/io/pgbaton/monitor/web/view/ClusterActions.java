@@ -8,14 +8,15 @@ import io.pgbaton.service.access.Caller;
 import java.time.Instant;
 import java.util.Optional;
 
-/// What a person may ask of a cluster from its page, and what was asked before and still holds.
+/// The actions that the user may perform on the cluster page, and the state that they depend on.
 ///
-/// @param operates whether he may do what can be taken back
-/// @param administers whether he may do the rest
-/// @param failedOver when a failover happened that nobody has taken note of, empty otherwise
+/// @param operates whether the user has the operator role, which allows reversible actions
+/// @param administers whether the user has the admin role
+/// @param failedOver the time of an unacknowledged failover; empty if there is none
 public record ClusterActions(boolean operates, boolean administers, Pause pause, String failedOver) {
 
-    /// No failover begins by itself; `until` is empty for "until somebody resumes", `by` while there is none.
+    /// A pause of automatic failover. `by` is empty if failover is not paused, and `until` is empty for an
+    /// indefinite pause.
     public record Pause(String by, String reason, String until) {
 
         private static final Pause NONE = new Pause("", "", "");

@@ -1,6 +1,6 @@
 package io.pgbaton.monitor.web.view;
 
-/// A length of time for a person, in its largest unit.
+/// Formats a duration in a single unit.
 final class DurationText {
 
     private static final long SECOND = 1_000;

@@ -4,13 +4,14 @@ import io.pgbaton.contracts.fleet.ClusterStatus;
 import java.util.Arrays;
 import java.util.Locale;
 
-/// A cluster's health as the page says it: a word and a sign besides the colour, and the sick before the well.
+/// How the web UI displays a cluster's health, worst first. Each has a label and an icon so that color is not the
+/// only cue.
 public enum HealthBadge {
-    HALTED("needs a person", "octagon"),
-    DOWN("down", "cross"),
-    FAILING_OVER("failing over", "swap"),
-    DEGRADED("degraded", "triangle"),
-    OK("healthy", "check");
+    HALTED("Action required", "octagon"),
+    DOWN("Down", "cross"),
+    FAILING_OVER("Failing over", "swap"),
+    DEGRADED("Degraded", "triangle"),
+    OK("Healthy", "check");
 
     private final String word;
     private final String sign;
@@ -31,12 +32,12 @@ public enum HealthBadge {
         return word;
     }
 
-    /// The id of its symbol in the sprite.
+    /// Returns the icon's ID in the SVG sprite.
     public String sign() {
         return sign;
     }
 
-    /// For CSS classes and data attributes.
+    /// Returns the name used in CSS classes and data attributes.
     public String slug() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// One node's status text taken apart, and how it looks: `tone` is good, busy or bad.
+/// A node's status split into its mark and text for display. `tone` is `good`, `busy`, `warn` or `bad`.
 public record NodeBadge(int id, String name, String role, String mark, String word) {
 
     static NodeBadge of(NodeStatus node) {

@@ -8,10 +8,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/// A node in the tree of who streams from whom.
+/// A node in the replication tree.
 public record TopologyNode(String cluster, NodeBadge node, Facts facts, String link, List<TopologyNode> children) {
 
-    /// `silent` says for how long nothing was heard, empty while it is; `lag` is empty for the primary.
+    /// A node's details. `silent` describes missing heartbeats and is otherwise empty. `lag` is empty for the
+    /// primary.
     public record Facts(String lsn, String timeline, String lag, String lease, String silent, String location) {}
 
     private static final long SILENT_MILLIS = 3_000;
@@ -32,7 +33,7 @@ public record TopologyNode(String cluster, NodeBadge node, Facts facts, String l
     private static String link(ClusterStatus status, NodeStatus node) {
         boolean observes = node.role() == Role.WITNESS;
         if (node.node().equals(status.primary()) || observes) {
-            return observes ? "observes" : "";
+            return observes ? "monitoring" : "";
         }
         boolean detached = status.standing().issues().stream()
                 .anyMatch(issue -> issue.contains(" " + node.profile().name() + " is not attached"));
@@ -59,8 +60,8 @@ public record TopologyNode(String cluster, NodeBadge node, Facts facts, String l
 
     private static String silence(long age) {
         if (age < 0) {
-            return "never heard";
+            return "no heartbeat received";
         }
-        return age < SILENT_MILLIS ? "" : "silent for " + DurationText.span(age);
+        return age < SILENT_MILLIS ? "" : "no heartbeat for " + DurationText.span(age);
     }
 }

@@ -4,9 +4,9 @@ import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.credentials.access.AccessRole;
 import io.pgbaton.service.access.Caller;
 
-/// Who looks at a page: `name` is empty where nobody has to log in. The page leads nowhere that he may not go, and
-/// offers nothing that he may not do; `seesAll`, `operates` and `administers` are about all clusters. Who came by a
-/// certificate has to get a token before the other services know him.
+/// The user who views a page. The page shows only the links and actions that the user is authorized for. `name` is
+/// empty if authentication is disabled. `seesAll`, `operates` and `administers` refer to all clusters. A user who
+/// authenticated with a certificate needs a token to reach the proxied services.
 public record Visitor(
         String name, String rights, boolean seesAll, boolean operates, boolean administers, boolean byCertificate) {
 
