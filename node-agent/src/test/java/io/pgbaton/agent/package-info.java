@@ -1,4 +1,4 @@
-/// io.pgbaton.agent
+/// Tests of the node agent.
 @NullMarked
 package io.pgbaton.agent;
 

@@ -14,7 +14,7 @@ class MoveBackoffTest {
     private static final Move REJOIN = new Move.Rejoin(new NodeId(1), true);
 
     @Test
-    void theThirdFailureIsToldForGoodAndLaterOnesNoMore() {
+    void reportsThirdFailureAsPersistentAndSuppressesLaterOnes() {
         MoveBackoff attempts = new MoveBackoff();
         attempts.failed(REJOIN, 0);
         assertThat(attempts.told()).isEqualTo(MoveBackoff.Telling.EACH);
@@ -29,7 +29,7 @@ class MoveBackoffTest {
     }
 
     @Test
-    void anElectionThatIsAskedAboutAgainIsToldNoMoreEither() {
+    void repeatedFreezeDoesNotResetFailureCount() {
         MoveBackoff attempts = new MoveBackoff();
         Decision.Freeze election = new Decision.Freeze(new ClusterId("orders"), 1, new Term(3), true);
         for (int asked = 1; asked <= 4; asked++) {
@@ -41,7 +41,7 @@ class MoveBackoffTest {
     }
 
     @Test
-    void triesGetRarerUpToHalfAMinute() {
+    void backoffGrowsToThirtySeconds() {
         MoveBackoff attempts = new MoveBackoff();
         long wait = 0;
         for (int i = 0; i < 20; i++) {
@@ -51,7 +51,7 @@ class MoveBackoffTest {
     }
 
     @Test
-    void ofOneCausePeopleHearOnceUntilAllIsWell() {
+    void reportsEachCauseOnceUntilReset() {
         MoveBackoff attempts = new MoveBackoff();
         assertThat(attempts.isNews(REJOIN, "no log from 0/3000000 on")).isTrue();
         assertThat(attempts.isNews(REJOIN, "no log from 0/4000000 on")).isFalse();

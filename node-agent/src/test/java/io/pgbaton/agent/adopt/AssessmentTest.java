@@ -17,14 +17,14 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Each thing that can be wrong with a node of repmgr, made to be wrong.
+/// Tests each problem that can affect the adoption of a repmgr node.
 class AssessmentTest {
 
     private static final Survey.Found RUNS_AS_PRIMARY =
             new Survey.Found(Survey.Kind.PRIMARY, "2026-01-01", new Survey.Daemon(null, false));
 
     @Test
-    void ofAClusterThatIsWellNothingHasToBeMended() {
+    void healthyClusterNeedsNoChanges() {
         assertThat(Assessment.of(new Found().facts()))
                 .isNotEmpty()
                 .allSatisfy(finding ->
@@ -118,7 +118,7 @@ class AssessmentTest {
 
     @ParameterizedTest(name = "{1} {0}")
     @MethodSource("faults")
-    void whatIsWrongIsFoundWithItsRemedy(String what, Finding.Level level, boolean restart, AdoptionFacts facts) {
+    void reportsEachProblemWithItsFix(String what, Finding.Level level, boolean restart, AdoptionFacts facts) {
         List<Finding> wrong = wrong(facts);
 
         assertThat(wrong).anySatisfy(finding -> {
@@ -129,12 +129,12 @@ class AssessmentTest {
             assertThat(finding.value()).isNotBlank();
             assertThat(finding.why()).isNotBlank();
         });
-        assertThat(wrong).as("and nothing else").extracting(Finding::what).containsOnly(what);
+        assertThat(wrong).as("no other findings").extracting(Finding::what).containsOnly(what);
     }
 
     @ParameterizedTest
     @EnumSource(RequiredPrivilege.class)
-    void eachRightThatIsLackingIsSaidWithItsGrant(RequiredPrivilege right) {
+    void reportsEachMissingPrivilegeWithGrant(RequiredPrivilege right) {
         assertThat(wrong(new Found().lacking(right).facts())).singleElement().satisfies(finding -> {
             assertThat(finding.what())
                     .isEqualTo("right " + right.name().toLowerCase(Locale.ROOT).replace('_', ' '));
@@ -143,7 +143,7 @@ class AssessmentTest {
     }
 
     @Test
-    void beforePostgres15OnlyASuperuserMayAlterTheSystem() {
+    void alterSystemRequiresSuperuserBeforePostgres15() {
         assertThat(wrong(new Found()
                         .version(140002)
                         .lacking(RequiredPrivilege.ALTER_SYSTEM)
@@ -153,7 +153,7 @@ class AssessmentTest {
     }
 
     @Test
-    void whoeverLacksNothingNeedsNotBeASuperuser() {
+    void acceptsNonSuperuserWithAllPrivileges() {
         assertThat(Assessment.of(new Found().lacking().facts()))
                 .filteredOn(finding -> finding.what().equals("role repmgr"))
                 .extracting(Finding::value)
@@ -188,7 +188,7 @@ class AssessmentTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("questions")
-    void whatStaysAsItIsIsSaid(String what, AdoptionFacts facts) {
+    void reportsInformationalFindings(String what, AdoptionFacts facts) {
         assertThat(Assessment.of(facts))
                 .filteredOn(finding -> finding.what().equals(what))
                 .singleElement()
@@ -197,7 +197,7 @@ class AssessmentTest {
     }
 
     @Test
-    void aClusterOnOneHostMayListenThereAlone() {
+    void allowsLoopbackListenAddressForSingleHostCluster() {
         assertThat(wrong(new Found()
                         .conf("conninfo", "host=127.0.0.1 user=repmgr dbname=repmgr")
                         .setting("listen_addresses", "127.0.0.1")
@@ -206,7 +206,7 @@ class AssessmentTest {
     }
 
     @Test
-    void theServerOfAWitnessIsNotLookedAt() {
+    void ignoresServerOfWitness() {
         AdoptionFacts witness = new Found()
                 .node(3, Survey.Kind.WITNESS, 1)
                 .conf("node_id", "3")
@@ -218,7 +218,7 @@ class AssessmentTest {
     }
 
     @Test
-    void whatMattersMostComesFirst() {
+    void sortsFindingsBySeverity() {
         List<Finding> findings = Assessment.of(new Found()
                 .setting("wal_level", "minimal")
                 .setting("full_page_writes", "off")

@@ -13,8 +13,8 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Facts of a node to begin with, all well, in which one thing after the other can be made bad: node 1 is the primary,
-/// 2 its standby.
+/// Builds the facts of a healthy node, to which tests add problems. Node 1 is the primary and node 2 is its
+/// standby.
 final class Found {
 
     private final Map<String, String> conf = new LinkedHashMap<>(Map.of(

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/// What becomes of the settings of a repmgr.conf.
+/// Tests the translation of repmgr.conf to agent.conf.
 class SettingsTranslatorTest {
 
     private static Map<String, String> taken(Found found) {
@@ -21,7 +21,7 @@ class SettingsTranslatorTest {
     }
 
     @Test
-    void namesThatMeanTheSameAreKept() {
+    void keepsEquivalentSettings() {
         assertThat(taken(new Found().conf("priority", "50").conf("promote_check_timeout", "90")))
                 .containsEntry("node_id", "1")
                 .containsEntry("priority", "50")
@@ -29,19 +29,19 @@ class SettingsTranslatorTest {
     }
 
     @Test
-    void aPasswordStaysBehind() {
+    void removesPasswordFromConninfo() {
         assertThat(taken(new Found().conf("conninfo", "host=a user=repmgr password='s e' dbname=repmgr")))
                 .containsEntry("conninfo", "host=a user=repmgr dbname=repmgr");
     }
 
     @Test
-    void failoverIsSaidInAnyCase() {
+    void alwaysSetsFailoverExplicitly() {
         assertThat(taken(new Found())).containsEntry("failover", "automatic");
         assertThat(taken(new Found().confWithout("failover"))).containsEntry("failover", "manual");
     }
 
     @Test
-    void theServerIsStartedAsItWasStarted() {
+    void preservesServerStartOptions() {
         Found debian = new Found().startedWith("-D", "/data", "-c", "config_file=/etc/postgresql/15/main/pg.conf");
 
         assertThat(taken(debian))
@@ -54,20 +54,20 @@ class SettingsTranslatorTest {
     }
 
     @Test
-    void optionsThatRepmgrGivesItWinOverThose() {
+    void repmgrPgCtlOptionsTakePrecedence() {
         assertThat(taken(new Found().startedWith("-D", "/data", "-p", "5433").conf("pg_ctl_options", "-o \"-p 5434\"")))
                 .containsEntry("pg_ctl_options", "-o \"-p 5434\"");
     }
 
     @Test
-    void aCascadeIsKeptAndThePrimaryIsNobodysChoice() {
+    void setsUpstreamOnlyForCascadedStandby() {
         assertThat(taken(new Found().standby())).doesNotContainKey("upstream_node_id");
         assertThat(taken(new Found().standby().node(3, Survey.Kind.STANDBY, 1).node(2, Survey.Kind.STANDBY, 3)))
                 .containsEntry("upstream_node_id", "3");
     }
 
     @Test
-    void aWitnessIsOneWithoutAServer() {
+    void dropsServerSettingsOfWitness() {
         Found witness =
                 new Found().node(3, Survey.Kind.WITNESS, 1).conf("node_id", "3").conf("priority", "1");
 
@@ -81,7 +81,7 @@ class SettingsTranslatorTest {
     }
 
     @Test
-    void whatEndsIsSaidWithItsReason() {
+    void explainsEachDroppedSetting() {
         assertThat(dropped(new Found()
                         .conf("promote_command", "x")
                         .conf("service_stop_command", "x")

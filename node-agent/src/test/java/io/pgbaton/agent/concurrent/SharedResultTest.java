@@ -27,7 +27,7 @@ class SharedResultTest {
     }
 
     @Test
-    void allWhoAskWhileItIsUnderWayAndSoonAfterGetTheSame() throws Exception {
+    void concurrentAndRecentCallersShareOneResult() throws Exception {
         SharedResult<Integer> shared = new SharedResult<>(LONG);
         List<Future<Integer>> askers = new ArrayList<>();
         for (int i = 0; i < 200; i++) {
@@ -42,7 +42,7 @@ class SharedResultTest {
     }
 
     @Test
-    void whatHangsIsNotJoinedByAnother() throws Exception {
+    void doesNotStartSecondComputationWhileOneHangs() throws Exception {
         SharedResult<Integer> shared = new SharedResult<>(Duration.ZERO);
 
         for (int i = 0; i < 5; i++) {

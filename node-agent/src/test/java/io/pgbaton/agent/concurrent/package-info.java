@@ -1,4 +1,4 @@
-/// Threads that wait: for a moment, for a signal, for one result that many ask for.
+/// Tests of the concurrency utilities.
 @NullMarked
 package io.pgbaton.agent.concurrent;
 

@@ -49,7 +49,7 @@ class AgentFileTest {
     }
 
     @Test
-    void metricsHaveOtherToolsNamesWhereThatIsSaid() {
+    void parsesCompatibleMetricNames() {
         assertThat(load().config().local().dialects()).isEmpty();
         assertThat(load("metrics_compatible='patroni, postgres_exporter'")
                         .config()
@@ -62,7 +62,7 @@ class AgentFileTest {
     }
 
     @Test
-    void whatIsNotSaidIsAsInRepmgrOrAsDocumented() {
+    void appliesDocumentedDefaults() {
         AgentConfig config = load().config();
         assertThat(config.node().election().priority()).isEqualTo(100);
         assertThat(config.node().election().automatic()).isTrue();
@@ -76,21 +76,21 @@ class AgentFileTest {
     }
 
     @Test
-    void aStandbyMayNameAnotherAsItsUpstreamButNotItself() {
+    void rejectsNodeAsItsOwnUpstream() {
         assertThat(load().config().node().upstream()).isEmpty();
         assertThat(load("upstream_node_id=2").config().node().upstream()).contains(new NodeId(2));
         assertThatThrownBy(() -> load("upstream_node_id=1")).hasMessageContaining("the node_id of another node");
     }
 
     @Test
-    void labelsAreWhatClustersAreSortedBy() {
+    void parsesLabels() {
         assertThat(load().config().node().labels()).isEmpty();
         assertThat(load("labels='team=payments, tier=1'").config().node().labels())
                 .isEqualTo(Map.of("team", "payments", "tier", "1"));
     }
 
     @Test
-    void quotesCommentsUnitsAndIncludesAreUnderstood() {
+    void parsesQuotesCommentsUnitsAndIncludes() {
         file("more.conf", "location='Zürich''s'  # a comment\npromote_check_timeout=2min\n");
         AgentConfig config = load("# comment", "include 'more.conf'", "include_if_exists='none.conf'", "lease = 4s")
                 .config();
@@ -100,7 +100,7 @@ class AgentFileTest {
     }
 
     @Test
-    void tablespacesGoElsewhereByPairs() {
+    void parsesTablespaceMapping() {
         assertThat(load("tablespace_mapping = '/srv/a=/mnt/a, /srv/b/=/mnt/b'")
                         .config()
                         .server()
@@ -111,7 +111,7 @@ class AgentFileTest {
     }
 
     @Test
-    void backupsAreOfOneToolAndHaveItsNames() {
+    void allowsOnlyOneBackupTool() {
         assertThat(load("pgbackrest_stanza = orders")
                         .config()
                         .server()
@@ -134,7 +134,7 @@ class AgentFileTest {
     }
 
     @Test
-    void aDelayedStandbyThatMayBePromotedIsAWarning() {
+    void warnsAboutPromotableDelayedStandby() {
         assertThat(load("recovery_min_apply_delay = 1h").warnings())
                 .singleElement()
                 .asString()
@@ -144,17 +144,17 @@ class AgentFileTest {
     }
 
     @Test
-    void anUnknownNameIsAWarningWithItsPlace() {
+    void warnsAboutUnknownSettingWithLineNumber() {
         assertThat(load("monitoring_history=yes").warnings())
                 .containsExactly("agent.conf line 7: monitoring_history is not a setting of pgbaton: ignored");
     }
 
     @Test
-    void everySettingOfTheFileThatIsShippedIsKnown() throws IOException {
+    void recognizesEverySettingInSampleFile() throws IOException {
         String shipped = Files.readString(Path.of("..", "distribution", "src", "conf", "agent.conf"));
         String all = shipped.replaceAll("(?m)^#(?=[a-z_]+=)", "");
         assertThat(all).contains("\nlease=");
-        // its Kafka is somewhere
+        // the sample file points to a remote Kafka
         assertThat(AgentFile.load(file("shipped.conf", all.replace("insecure=false", "insecure=true")))
                         .warnings())
                 .noneSatisfy(warning -> assertThat(warning).contains("is not a setting"));
@@ -162,7 +162,7 @@ class AgentFileTest {
     }
 
     @Test
-    void kafkasOwnSettingsAreForItsClients() {
+    void passesKafkaSettingsToClients() {
         AgentConfig.Loaded loaded =
                 load("kafka.security.protocol = SSL", "kafka.ssl.truststore.location = '/etc/pgbaton/kafka.p12'");
         assertThat(loaded.warnings()).isEmpty();
@@ -174,28 +174,28 @@ class AgentFileTest {
     }
 
     @Test
-    void aPieceOfAPasswordIsNotShown() {
+    void syntaxErrorDoesNotRevealPassword() {
         assertThatThrownBy(() -> load("kafka.sasl.jaas.config = 'x required password='hunter2';'"))
                 .isInstanceOf(ConfigProblem.class)
-                .hasMessageStartingWith("agent.conf line 7: kafka.sasl.jaas.config: something follows")
+                .hasMessageStartingWith("agent.conf line 7: kafka.sasl.jaas.config: unexpected text")
                 .hasMessageNotContaining("hunter2");
     }
 
     @Test
-    void plainTextOverTheNetworkIsRefusedUnlessItIsAskedFor() {
+    void rejectsRemotePlaintextKafkaUnlessInsecure() {
         String far = ENOUGH.replace("127.0.0.1", "kafka1");
         assertThatThrownBy(() -> AgentFile.load(file("far.conf", far)))
                 .isInstanceOf(ConfigProblem.class)
-                .hasMessageStartingWith("far.conf line 6: Kafka at kafka1:9092,localhost:9093 is reached in plain text")
+                .hasMessageStartingWith("far.conf line 6: The connection to Kafka at kafka1:9092,localhost:9093 is not encrypted")
                 .hasMessageContaining("insecure = yes");
         assertThat(AgentFile.load(file("far.conf", far + "insecure = yes\n")).warnings())
                 .singleElement()
                 .asString()
-                .startsWith("Kafka at kafka1:9092,localhost:9093 is reached in plain text: ");
+                .startsWith("The connection to Kafka at kafka1:9092,localhost:9093 is not encrypted. ");
     }
 
     @Test
-    void ipV6AddressesAreReadEverywhere() {
+    void acceptsIpv6Addresses() {
         AgentConfig config = AgentFile.load(file("six.conf", """
             node_id=1
             node_name=n1
@@ -214,7 +214,7 @@ class AgentFileTest {
     }
 
     @Test
-    void aStarIsEveryAddress() {
+    void asteriskListensOnAllAddresses() {
         AgentConfig.Loaded loaded = load(
                 "http_listen = '*:8008'",
                 "advertised_url = 'http://h:8008'",
@@ -232,7 +232,7 @@ class AgentFileTest {
     }
 
     @Test
-    void anAgentThatOthersCannotReachIsAWarning() {
+    void warnsAboutMissingAdvertisedUrl() {
         assertThat(load("http_listen = '[::]:8008'", "cluster_secret = 'sixteen-or-more-x'", "insecure = on")
                         .warnings())
                 .last()
@@ -241,7 +241,7 @@ class AgentFileTest {
     }
 
     @Test
-    void aSecretThatEverybodyCanReadIsAWarning() throws IOException {
+    void warnsAboutWorldReadableSecret() throws IOException {
         Path file = file("open.conf", withoutLine("conninfo") + """
             conninfo = 'host=a'
             include 'secret.conf'
@@ -259,7 +259,7 @@ class AgentFileTest {
     }
 
     @Test
-    void driftReachesTheLease() {
+    void driftAppliesToGrantDuration() {
         assertThat(load("lease = 10s", "drift = 0.05")
                         .config()
                         .timing()
@@ -268,12 +268,12 @@ class AgentFileTest {
                 .isEqualTo(10_500);
     }
 
-    /// Properties of every reader of text: no value is too long for it to end in one line.
+    /// Every parser must handle a very long value and produce a short, one-line error.
     @ParameterizedTest
     @ValueSource(
             strings = {"'", "''", "\\\\", "a=b ", "a,", "x:1,", "-o 'a' ", "#", "\"'\"", "é", "\\'", "h:1,h:2,", "%41&"
             })
-    void aMegabyteOfAnythingIsOneLine(String piece) {
+    void hugeValueProducesOneLineError(String piece) {
         String million = piece.repeat(1_000_000 / piece.length());
         for (String name : List.of("bus", "conninfo", "node_name", "pg_ctl_options", "tablespace_mapping", "lease")) {
             Path big = file("big.conf", withoutLine(name) + "%s = '%s'".formatted(name, million));
@@ -321,7 +321,7 @@ class AgentFileTest {
         postgresql://a,b/db                  | host names several
         postgresql://a/db?nosuch=1           | nosuch is no keyword
         """)
-    void whatLibpqWouldReadOtherwiseIsRefusedByItsKeyword(String conninfo, String problem) {
+    void rejectsUnsupportedConninfoKeywords(String conninfo, String problem) {
         assertThatThrownBy(
                         () -> AgentFile.load(file("c.conf", withoutLine("conninfo") + "conninfo = '" + conninfo + "'")))
                 .isInstanceOf(ConfigProblem.class)
@@ -342,7 +342,7 @@ class AgentFileTest {
                 "host=a sslmode=require sslnegotiation=direct gssencmode=disable require_auth=!password,!md5",
                 "postgresql://u:p@[2001:db8::1]:5433/db?connect_timeout=2"
             })
-    void whatBothReadAlikeIsAccepted(String conninfo) {
+    void acceptsSupportedConninfo(String conninfo) {
         assertThat(AgentFile.load(file("c.conf", withoutLine("conninfo") + "conninfo = '" + conninfo + "'"))
                         .config()
                         .node()
@@ -353,16 +353,16 @@ class AgentFileTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"*", "Zürich", "n1 ", "a b", "-n", "pgbaton-backup", "2", "a,b", "n\"1"})
-    void aNameThatPostgresqlWouldChangeIsRefused(String name) {
+    void rejectsNodeNameThatPostgresWouldAlter(String name) {
         assertThatThrownBy(
                         () -> AgentFile.load(file("n.conf", withoutLine("node_name") + "node_name = '" + name + "'")))
                 .isInstanceOf(ConfigProblem.class)
                 .hasMessageContaining("node_name");
     }
 
-    /// It has no server, and tries those of the others.
+    /// A witness has no server. It uses `conninfo` only to connect to the other nodes.
     @Test
-    void aWitnessSaysOnlyHowItLogsIn() {
+    void witnessConninfoNeedsNoHost() {
         assertThat(AgentFile.load(file(
                                 "w.conf",
                                 withoutLine("conninfo") + "witness = on\nconninfo = 'user=pgbaton sslmode=require'"))
@@ -374,7 +374,7 @@ class AgentFileTest {
     }
 
     @Test
-    void aNodeMayBeCalledByItsNumberOrItsHost() {
+    void acceptsNodeIdOrHostNameAsNodeName() {
         for (String name : List.of("1", "db-1.example.org", "_x", "n" + "1".repeat(62))) {
             assertThat(AgentFile.load(file("n.conf", withoutLine("node_name") + "node_name = " + name))
                             .config()
@@ -412,7 +412,7 @@ class AgentFileTest {
         recovery_min_apply_delay=x | agent.conf line 7: recovery_min_apply_delay = 'x': a duration
         include 'nowhere.conf'     | nowhere.conf: no such file
         """)
-    void aWrongValueIsOneLineThatSaysWhereAndWhat(String line, String message) {
+    void invalidValueProducesOneLineErrorWithLocation(String line, String message) {
         assertThatThrownBy(() -> load(line))
                 .isInstanceOf(ConfigProblem.class)
                 .hasMessageContaining(message)
@@ -421,7 +421,7 @@ class AgentFileTest {
     }
 
     @Test
-    void l2AnAgentOnTheNetworkIsWarnedThatItGrantsNothingWithoutASecret() {
+    void l2WarnsThatRemoteGrantsNeedSecretOrCredentials() {
         assertThat(load("http_listen = '10.0.0.1:8008'", "insecure = yes").warnings())
                 .first()
                 .asString()
@@ -433,7 +433,7 @@ class AgentFileTest {
     }
 
     @Test
-    void aMissingSettingIsNamedAndAPasswordNeverShown() {
+    void namesMissingSettingAndHidesPassword() {
         assertThatThrownBy(() -> AgentFile.load(file("a.conf", "node_id=1")))
                 .hasMessageStartingWith("node_name is missing");
         assertThatThrownBy(() ->

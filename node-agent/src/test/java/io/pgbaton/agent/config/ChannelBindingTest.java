@@ -10,7 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// What keeps a libpq before 16 from telling its password to a false server.
+/// Channel binding keeps libpq before version 16 from sending the password to a rogue server.
 class ChannelBindingTest {
 
     @TempDir
@@ -37,7 +37,7 @@ class ChannelBindingTest {
         "sslmode=require, pgbaton, require, 0",
         "sslmode=verify-ca, *, require, 0",
         "sslmode=verify-full require_auth=scram-sha-256, pgbaton, require, 0",
-        // servers that ask for no proof of a password would be refused
+        // requiring it here would reject servers that use no password authentication
         "sslmode=verify-full, another, '', 0",
         "sslmode=verify-full sslcert=/etc/own.crt, another, '', 0",
         "sslmode=verify-full sslcert=/etc/own.crt, pgbaton, '', 1",
@@ -46,7 +46,7 @@ class ChannelBindingTest {
         "sslmode=prefer, pgbaton, '', 1",
         "'', pgbaton, '', 1"
     })
-    void aPasswordIsBoundToTlsOrThatIsSaid(String more, String withPassword, String binding, int dangers)
+    void requiresChannelBindingOrWarns(String more, String withPassword, String binding, int dangers)
             throws IOException {
         AgentConfig config = load(more, withPassword, 15);
 
@@ -55,7 +55,7 @@ class ChannelBindingTest {
     }
 
     @Test
-    void aLaterLibpqTellsNobody() throws IOException {
+    void noWarningWithLibpq16() throws IOException {
         assertThat(load("", "pgbaton", 16).dangers()).isEmpty();
     }
 }

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 class ConninfoTest {
 
     @Test
-    void keywordsMayHaveBlanksQuotesAndEscapes() {
+    void parsesSpacesQuotesAndEscapes() {
         Conninfo conninfo = Conninfo.parse("host = db1 port=5433 dbname='my \\'own\\' db' user=repmgr");
         assertThat(conninfo.host()).isEqualTo("db1");
         assertThat(conninfo.port()).isEqualTo(5433);
@@ -17,7 +17,7 @@ class ConninfoTest {
     }
 
     @Test
-    void anAddressIsReadLikeLibpqReadsIt() {
+    void parsesUriLikeLibpq() {
         Conninfo conninfo = Conninfo.parse("postgresql://re%40pmgr:se+cret@[::1]:5433/db?sslmode=require");
         assertThat(conninfo.user()).isEqualTo("re@pmgr");
         assertThat(conninfo.host()).isEqualTo("::1");
@@ -26,13 +26,13 @@ class ConninfoTest {
     }
 
     @Test
-    void aPasswordIsNeverShown() {
+    void toStringHidesPassword() {
         assertThat(Conninfo.parse("host=a password=secret").toString()).doesNotContain("secret");
     }
 
-    /// An older libpq refuses the whole string for a keyword that it does not know.
+    /// An older libpq rejects the whole string if it contains an unknown keyword.
     @Test
-    void libpqIsToldToGiveNoPasswordAwayAsSoonAsItUnderstands() {
+    void addsRequireAuthFromLibpq16() {
         Conninfo silent = Conninfo.parse("host=a");
         Conninfo asked = Conninfo.parse("host=a require_auth=md5");
 
@@ -43,7 +43,7 @@ class ConninfoTest {
     }
 
     @Test
-    void nonsenseIsRefused() {
+    void rejectsInvalidSyntax() {
         assertThatThrownBy(() -> Conninfo.parse("just words")).isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> Conninfo.parse("host='open")).isInstanceOf(IllegalArgumentException.class);
     }

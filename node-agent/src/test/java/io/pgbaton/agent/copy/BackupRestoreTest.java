@@ -17,7 +17,7 @@ class BackupRestoreTest {
 
     private static final SystemId OURS = new SystemId("7");
 
-    /// Timeline 1 ended at 0/3000000, timeline 2 was never seen.
+    /// Timeline 1 ended at 0/3000000. Timeline 2 is not in the history.
     private static final UpstreamQuery.Identity PRIMARY = new UpstreamQuery.Identity(
             OURS, new TimelineHistory(new Timeline(3), Map.of(new Timeline(1), Lsn.parse("0/3000000"))));
 
@@ -28,13 +28,13 @@ class BackupRestoreTest {
     }
 
     @Test
-    void aBackupOfTheHistoryFits() {
+    void acceptsBackupOnUpstreamHistory() {
         assertThat(misfit(OURS, 1, "0/3000000")).isEmpty();
         assertThat(misfit(OURS, 3, "0/9000000")).isEmpty();
     }
 
     @Test
-    void aBackupThatEndsBesideTheHistoryDoesNot() {
+    void rejectsBackupOutsideUpstreamHistory() {
         assertThat(misfit(OURS, 1, "0/3000028").orElseThrow())
                 .isEqualTo(
                         "backup b1 ends at 0/3000028 of timeline 1, which the server to follow, on timeline 3, has not"
@@ -43,7 +43,7 @@ class BackupRestoreTest {
     }
 
     @Test
-    void aBackupOfAnotherSystemDoesNot() {
+    void rejectsBackupOfAnotherDatabaseSystem() {
         assertThat(misfit(new SystemId("8"), 1, "0/1000000").orElseThrow())
                 .startsWith("backup b1 is of database system 8, the cluster is 7: ");
     }

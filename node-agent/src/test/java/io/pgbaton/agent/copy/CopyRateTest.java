@@ -12,7 +12,7 @@ class CopyRateTest {
     private final CopyRate pace = new CopyRate();
 
     @Test
-    void readsWhatPgBasebackupSays() {
+    void parsesPgBasebackupProgress() {
         assertThat(pace.read("waiting for checkpoint", 0)).isNull();
         assertThat(pace.read("     0/22862 kB (0%), 0/1 tablespace", 0)).isEqualTo(new Copying(0, 22862 * 1024, 0));
         assertThat(pace.read("10240/22862 kB (44%), 0/1 tablespace (.../main.pgbaton-clone/base/1/1247)", 2 * SECOND))
@@ -20,7 +20,7 @@ class CopyRateTest {
     }
 
     @Test
-    void aCopyThatHasComeToAHaltShowsAsOne() {
+    void rateDropsToZeroWhenCopyStalls() {
         for (int second = 0; second <= 10; second++) {
             pace.reached(second * 100L, 10_000, second * SECOND);
         }
@@ -29,7 +29,7 @@ class CopyRateTest {
     }
 
     @Test
-    void theTotalWasAnEstimate() {
+    void raisesTotalWhenEstimateIsExceeded() {
         assertThat(pace.reached(1_200, 1_000, 0)).isEqualTo(new Copying(1_200, 1_200, 0));
         assertThat(pace.reached(1_200, 1_000, 0).percent()).isEqualTo(99);
     }

@@ -17,7 +17,7 @@ class LeaseFileTest {
     private Path directory = Path.of("");
 
     @Test
-    void l7TheLeaseIsReadAsItWasWrittenAndGoneOnceItIsRemoved() {
+    void l7LeaseFileRoundTripsAndCanBeRemoved() {
         LeaseFile file = new LeaseFile(directory);
         assertThat(file.read()).isEmpty();
         LeaseRecord lease = new LeaseRecord("boot", new Term(7), 1, 2, 3, "/data");
@@ -30,7 +30,7 @@ class LeaseFileTest {
     }
 
     @Test
-    void l3WhatTheGuardGaveUpIsRead() throws IOException {
+    void l3ReadsTermFencedByGuard() throws IOException {
         LeaseFile file = new LeaseFile(directory);
         assertThat(file.fencedByGuard()).isEqualTo(Term.NONE);
         Files.writeString(directory.resolve("fenced"), "term=7\n");
@@ -40,7 +40,7 @@ class LeaseFileTest {
     }
 
     @Test
-    void theHostsClockIsReadInMillisecondsAndNeverRunsBack() {
+    void uptimeClockIsMonotonicMilliseconds() {
         assertThat(ProcUptime.parse("3207.04 6123.99\n")).isEqualTo(3_207_040);
         ProcUptime clock = new ProcUptime();
         long floor = clock.floor();

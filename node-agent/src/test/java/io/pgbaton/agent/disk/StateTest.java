@@ -21,7 +21,7 @@ class StateTest {
     private Path directory = Path.of("");
 
     @Test
-    void whatWasWrittenIsReadAgain() {
+    void protocolStateRoundTrips() {
         Standing standing = Standing.NEW
                 .adopt(new Term(4), 17)
                 .fence(new Term(3))
@@ -32,12 +32,12 @@ class StateTest {
     }
 
     @Test
-    void aNewNodeHasPromisedNothing() {
+    void newNodeHasNoPromises() {
         assertThat(new StandingFile(directory).read()).isEqualTo(Standing.NEW);
     }
 
     @Test
-    void aBrokenFileStopsTheAgentAndIsNeverReset() throws IOException {
+    void corruptStateFileFailsAndIsNotReset() throws IOException {
         Path file = directory.resolve("standing");
         for (String broken : new String[] {"", "promised=4\n", "promised=x\nfenced=1\nterm=1\nview=1\nend\n"}) {
             Files.writeString(file, broken);
@@ -50,7 +50,7 @@ class StateTest {
     }
 
     @Test
-    void aLineageThatWasWrittenIsReadAgain() {
+    void lineageRoundTrips() {
         assertThat(new LineageFile(directory).read()).isEqualTo(Lineage.UNKNOWN);
         Lineage lineage = Lineage.UNKNOWN
                 .attempting(new Term(5), new Timeline(1))
@@ -61,7 +61,7 @@ class StateTest {
     }
 
     @Test
-    void aBrokenLineageStopsTheAgent() throws IOException {
+    void corruptLineageFileFails() throws IOException {
         for (String broken : new String[] {"", "opened 2 5\n", "opened x 5\nend\n"}) {
             Files.writeString(directory.resolve("lineage"), broken);
             assertThatThrownBy(() -> new LineageFile(directory).read())
@@ -71,9 +71,9 @@ class StateTest {
         }
     }
 
-    /// Else its heartbeats are taken for old ones of the run before.
+    /// Otherwise its heartbeats would be mistaken for old ones from the previous incarnation.
     @Test
-    void anAgentThatFindsAnEarlierStateDirectoryIsANewRunAllTheSame() throws IOException {
+    void restoredStateDirectoryYieldsNewIncarnation() throws IOException {
         String[] boots = new String[2];
         for (int run = 0; run < boots.length; run++) {
             Files.writeString(directory.resolve("installation"), "0123456789abcdef 7\n");
@@ -86,7 +86,7 @@ class StateTest {
     }
 
     @Test
-    void aSecondAgentForTheSameNodeIsRefused() throws IOException {
+    void rejectsSecondAgentForSameNode() throws IOException {
         try (StateDirectory held = StateDirectory.hold(directory, "node 3")) {
             assertThatThrownBy(() -> StateDirectory.hold(held.path(), "node 3"))
                     .hasMessage("another agent runs for node 3 (pid "
@@ -95,9 +95,9 @@ class StateTest {
         StateDirectory.hold(directory, "node 3").close();
     }
 
-    /// The next agent would be another installation otherwise, and this one's lock nobody's.
+    /// Otherwise the next agent would get a new installation ID, and the current lock would protect nothing.
     @Test
-    void anEmptiedDirectoryIsHeldAnewWithWhatTheNodeHasPromised() throws IOException {
+    void reclaimsEmptiedDirectoryAndRestoresPromises() throws IOException {
         StandingFile standing = new StandingFile(directory);
         String installation;
         try (StateDirectory held = StateDirectory.hold(directory, "node 3")) {
@@ -118,7 +118,7 @@ class StateTest {
     }
 
     @Test
-    void anEmptiedDirectoryThatAnotherAgentHoldsIsLeftToIt() throws IOException {
+    void doesNotReclaimDirectoryLockedByAnotherAgent() throws IOException {
         try (StateDirectory first = StateDirectory.hold(directory, "node 3")) {
             empty(directory);
             try (StateDirectory second = StateDirectory.hold(directory, "node 3")) {
@@ -129,7 +129,7 @@ class StateTest {
     }
 
     @Test
-    void aRebuildThatWasCutShortIsRemembered() throws IOException {
+    void remembersInterruptedRebuild() throws IOException {
         try (StateDirectory held = StateDirectory.hold(directory, "node 3")) {
             held.rebuilding("clone");
         }
@@ -140,9 +140,9 @@ class StateTest {
         }
     }
 
-    /// Whoever can open the lock can hold it, and so keep the agent from starting.
+    /// Any user who can open the lock file could hold the lock and keep the agent from starting.
     @Test
-    void nobodyElseGetsAtTheState() throws IOException {
+    void stateIsAccessibleOnlyToOwner() throws IOException {
         Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));
         try (StateDirectory state = StateDirectory.hold(directory, "node 1")) {
             state.rebuilding("clone");
@@ -154,9 +154,9 @@ class StateTest {
         }
     }
 
-    /// PostgreSQL may have given its group the right to read.
+    /// PostgreSQL's files may be group-readable.
     @Test
-    void aFileThatIsReplacedStaysOpenToWhomItWas() throws IOException {
+    void replacedFileKeepsPermissions() throws IOException {
         Path file = Files.writeString(directory.resolve("f"), "old");
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r-----"));
 

@@ -17,7 +17,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// What agent and guard read of each other.
+/// Tests the files that the agent and the guard exchange.
 class GuardFilesTest {
 
     private static final PostgresPrograms PROGRAMS = new PostgresPrograms(Optional.empty(), Map.of());
@@ -26,18 +26,18 @@ class GuardFilesTest {
     private Path state = Path.of("");
 
     @Test
-    void aGuardThatNeverFencedHasFencedNothing() {
+    void missingFenceFileMeansNoFence() {
         assertThat(new GuardFence(state).read()).isEqualTo(Term.NONE);
     }
 
     @Test
-    void theGuardsFenceIsRead() throws IOException {
+    void readsGuardFence() throws IOException {
         Files.writeString(state.resolve("fenced"), "term=17\n");
         assertThat(new GuardFence(state).read()).isEqualTo(new Term(17));
     }
 
     @Test
-    void aBrokenFenceStopsTheAgent() throws IOException {
+    void corruptFenceFileFails() throws IOException {
         for (String broken : List.of("", "term=\n", "term=-1\n", "term=x\n", "fenced=3\n")) {
             Files.writeString(state.resolve("fenced"), broken);
             assertThatThrownBy(() -> new GuardFence(state).read())
@@ -47,7 +47,7 @@ class GuardFilesTest {
     }
 
     @Test
-    void aRequestIsOneLineAWord() {
+    void startRequestHasOneArgumentPerLine() {
         StartRequest request = new StartRequest(
                 4, "b00t", 1200, Map.of("LC_ALL", "C"), List.of("pg_ctl", "start", "-o", "-p 5433 -c \"a b\""));
         assertThat(request.written()).isEqualTo("""
@@ -64,13 +64,13 @@ class GuardFilesTest {
     }
 
     @Test
-    void aWordOfTwoLinesIsRefused() {
+    void rejectsArgumentWithLineBreak() {
         StartRequest request = new StartRequest(4, "b00t", 1200, Map.of(), List.of("pg_ctl", "a\nend"));
         assertThatThrownBy(request::written).isInstanceOf(IllegalArgumentException.class);
     }
 
     @Test
-    void anAgentWithoutItsGuardIsRefusedInOneLine() {
+    void failsIfGuardIsNotRunning() {
         assertThatThrownBy(() -> Guard.requireBeside(state, Path.of("/data"), PROGRAMS))
                 .isInstanceOf(ConfigProblem.class)
                 .hasMessage("guard is on, and no guard runs for " + state
@@ -78,8 +78,8 @@ class GuardFilesTest {
     }
 
     @Test
-    void aGuardOfThePastIsNoGuard() throws IOException {
-        // this very process, but for its start time
+    void ignoresStalePidFile() throws IOException {
+        // the pid of this process, but a different start time
         Files.writeString(
                 state.resolve("guard.pid"),
                 "pid=" + ProcessHandle.current().pid() + "\nstart=1\ndata_directory=/data\n");
@@ -88,7 +88,7 @@ class GuardFilesTest {
     }
 
     @Test
-    void aGuardOfAnotherDirectoryIsRefused() throws IOException {
+    void rejectsGuardOfAnotherDataDirectory() throws IOException {
         try (TestGuard guard = new TestGuard()) {
             guard.start("dash");
             assertThatThrownBy(() -> Guard.requireBeside(guard.state(), Path.of("/elsewhere"), PROGRAMS))

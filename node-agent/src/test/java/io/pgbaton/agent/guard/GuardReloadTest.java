@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// HUP to the guard: a new agent comes when it is ready, or nothing changes. The agents are stand-ins.
+/// SIGHUP makes the guard switch to a new agent once that is ready, or change nothing. The agents are stubs.
 class GuardReloadTest {
 
     private static final Duration PATIENCE = Duration.ofSeconds(60);
@@ -41,7 +41,7 @@ class GuardReloadTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"dash", "bash"})
-    void theOldAgentGoesWhenTheNewOneIsReadyAndTheGuardStartsOver(String shell) throws IOException {
+    void replacesAgentWhenNewOneIsReadyAndReexecutesGuard(String shell) throws IOException {
         guard.start(shell);
         ProcessId old = guard.awaitAgent();
         long pid = guard.pid();
@@ -59,7 +59,7 @@ class GuardReloadTest {
         assertThat(guard.pid()).isEqualTo(pid);
         assertThat(old.isAlive()).isFalse();
 
-        // and guards the new one, and is reloaded again
+        // the guard supervises the new agent and can be reloaded again
         Signal.KILL.sendTo(next.pid());
         ProcessId third = guard.awaitAgentOtherThan(next);
         Signal.HUP.sendTo(pid);
@@ -68,10 +68,10 @@ class GuardReloadTest {
     }
 
     @Test
-    void whatIsAskedWhileTheGuardReadsItsProgramAgainIsDone() throws Exception {
+    void handlesReloadSignalWhileRereadingScripts() throws Exception {
         Files.delete(unready);
         guard.start("dash");
-        // whoever reads it waits for somebody who writes
+        // reading from a FIFO blocks until the test writes to it
         Path program = guard.home().resolve("lib/guard-pipe.sh");
         assertThat(new ProcessBuilder("mkfifo", "-m", "666", program.toString())
                         .start()
@@ -87,9 +87,10 @@ class GuardReloadTest {
         guard.awaitAgentOtherThan(second);
     }
 
-    /// The word that it starts over is the last that it says before; the second since `hold` is there.
+    /// The restart message is the guard's last log line before it re-executes, and the second one after `hold` is
+    /// created.
     @Test
-    void whatIsAskedAtTheLastMomentGoesAlong() throws IOException {
+    void handlesReloadSignalJustBeforeReexec() throws IOException {
         Files.delete(unready);
         Path programs = Files.createDirectory(guard.home().resolve("programs"));
         Path hold = programs.resolve("hold");
@@ -121,7 +122,7 @@ class GuardReloadTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"dash", "bash"})
-    void aReloadThatIsAskedAtTheFirstLineOfTheNewProgramIsDone(String shell) throws IOException {
+    void handlesReloadSignalAtFirstLineOfNewScript(String shell) throws IOException {
         Files.delete(unready);
         guard.start(shell);
         guard.awaitAgent();
@@ -136,7 +137,7 @@ class GuardReloadTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"dash", "bash"})
-    void aStopThatIsAskedAtTheFirstLineOfTheNewProgramIsOrderly(String shell) throws IOException {
+    void stopsCleanlyOnSignalAtFirstLineOfNewScript(String shell) throws IOException {
         Files.delete(unready);
         guard.start(shell);
         ProcessId old = guard.awaitAgent();
@@ -144,20 +145,20 @@ class GuardReloadTest {
 
         Signal.HUP.sendTo(guard.pid());
 
-        await("the end").atMost(PATIENCE).until(() -> guard.process().isEmpty());
+        await("the guard to exit").atMost(PATIENCE).until(() -> guard.process().isEmpty());
         assertThat(guard.logged()).contains("starts over");
         assertThat(guard.fed()).endsWith("V");
         assertThat(old.isAlive()).isFalse();
         assertThat(guard.agent()).isEmpty();
     }
 
-    /// Whichever file of its program the guard reads first from now on sends it `signal`, once, before anything else.
+    /// Patches the guard's scripts so that the first one it reads next sends it `signal` once, on its first line.
     private void signalWhenReadAgain(Signal signal) throws IOException {
         String line = "mkdir '%s' 2>/dev/null && kill -%s $$\n"
                 .formatted(guard.state().resolve("sent"), signal);
         for (String name : List.of("bin/pgbaton-guard", "lib/launch.sh")) {
             Path file = guard.home().resolve(name);
-            // beside it first: the shell that runs has the old one open
+            // replace the file atomically, because the running shell has the old one open
             Path next = Files.copy(file, file.resolveSibling("next"), StandardCopyOption.COPY_ATTRIBUTES);
             Files.writeString(next, "#!/bin/sh\n" + line + Files.readString(file));
             Files.move(next, file, StandardCopyOption.REPLACE_EXISTING);
@@ -165,7 +166,7 @@ class GuardReloadTest {
     }
 
     @Test
-    void afterAnUpgradeHasMovedTheLinkTheNewVersionTakesOver() throws IOException {
+    void reloadSwitchesToUpgradedVersion() throws IOException {
         guard.start("dash");
         ProcessId old = guard.awaitAgent();
         long pid = guard.pid();
@@ -180,7 +181,7 @@ class GuardReloadTest {
     }
 
     @Test
-    void aFileThatIsNotAsItShouldBeChangesNothing() throws IOException {
+    void invalidConfigurationAbortsReload() throws IOException {
         guard.start("dash");
         ProcessId agent = guard.awaitAgent();
         String good = Files.readString(guard.configuration());
@@ -210,7 +211,7 @@ class GuardReloadTest {
     }
 
     @Test
-    void aNewAgentThatIsKilledBeforeItIsReadyChangesNothing() {
+    void reloadIsAbortedIfNewAgentDiesBeforeReady() {
         guard.start("dash");
         ProcessId agent = guard.awaitAgent();
         Signal.HUP.sendTo(guard.pid());
@@ -223,7 +224,7 @@ class GuardReloadTest {
     }
 
     @Test
-    void anAgentThatDiesMeanwhileOrStandsStillIsFollowedByTheNewOne() throws IOException {
+    void newAgentTakesOverFromDeadOrStalledAgent() throws IOException {
         guard.start("dash");
         ProcessId first = guard.awaitAgent();
         Signal.HUP.sendTo(guard.pid());
@@ -241,7 +242,7 @@ class GuardReloadTest {
     }
 
     @Test
-    void aGuardThatIsKilledOnTheWayLeavesOneAgent() throws IOException {
+    void killingGuardDuringReloadLeavesOneAgent() throws IOException {
         guard.start("dash");
         ProcessId agent = guard.awaitAgent();
         Signal.HUP.sendTo(guard.pid());
@@ -258,21 +259,21 @@ class GuardReloadTest {
     }
 
     @Test
-    void aStopOnTheWayLeavesNobody() {
+    void stopDuringReloadStopsBothAgents() {
         guard.start("dash");
         ProcessId agent = guard.awaitAgent();
         Signal.HUP.sendTo(guard.pid());
         ProcessId next = guard.awaitNextAgent();
         Signal.TERM.sendTo(guard.pid());
-        await("the end").atMost(PATIENCE).until(() -> guard.process().isEmpty());
+        await("the guard to exit").atMost(PATIENCE).until(() -> guard.process().isEmpty());
         assertThat(agent.isAlive()).isFalse();
         assertThat(next.isAlive()).isFalse();
     }
 
-    /// As when an upgrade is cut short: the guard has its old program, and keeps it.
+    /// Simulates an interrupted upgrade: the guard keeps running its old code.
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void aGuardsProgramThatTheShellCannotReadIsNotBegun(boolean missing) throws IOException {
+    void doesNotReexecMissingOrInvalidScript(boolean missing) throws IOException {
         guard.start("dash");
         ProcessId agent = guard.awaitAgent();
         Files.delete(unready);

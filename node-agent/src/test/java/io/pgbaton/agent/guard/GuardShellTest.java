@@ -13,17 +13,17 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// The guard lives by signals, and none may end it: in bash 5.2 one does that comes while `$(…)` is parsed.
+/// The guard relies on signals, and none may crash it. Bash 5.2 exits if one arrives while it is parsing `$(…)`.
 class GuardShellTest {
 
     private static final Path SOURCES = Path.of("..", "distribution", "src");
-    /// Arithmetic is not parsed in that way.
+    /// Arithmetic expansion is not affected.
     private static final Pattern SUBSTITUTION = Pattern.compile("\\$\\((?!\\()");
 
     @ParameterizedTest
     @ValueSource(strings = {"dash", "bash"})
     @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-    void everyLineIsLoggedInAHailOfSignals(String shell) throws IOException, InterruptedException {
+    void logsEveryLineDuringSignalStorm(String shell) throws IOException, InterruptedException {
         String script = """
                 . "$1/sh/guard-proc.sh"
                 trap : URG
@@ -44,7 +44,7 @@ class GuardShellTest {
     }
 
     @Test
-    void allThatTheGuardReadsHasBackquotes() throws IOException {
+    void guardScriptsUseOnlyBackquoteSubstitution() throws IOException {
         List<Path> read;
         try (Stream<Path> files = Files.walk(SOURCES)) {
             read = files.filter(file -> file.getFileName().toString().matches("pgbaton-guard|guard-.*|launch.sh"))

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// The guard and its agent (a stand-in), and what it does with lease files when no server runs.
+/// Tests agent supervision and lease handling in the guard, with a stub agent and no PostgreSQL server.
 class GuardTest {
 
     private static final Duration PATIENCE = Duration.ofSeconds(60);
@@ -34,7 +34,7 @@ class GuardTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"dash", "bash"})
-    void aKilledAgentIsStartedAgain(String shell) {
+    void restartsKilledAgent(String shell) {
         guard.start(shell);
         ProcessId first = guard.awaitAgent();
         assertThat(guard.logged()).contains("of -f " + guard.configuration());
@@ -47,7 +47,7 @@ class GuardTest {
     }
 
     @Test
-    void theAgentGoesBeforeTheServerWhereThisUserMayDoThat() throws IOException {
+    void raisesAgentPriorityIfPermitted() throws IOException {
         guard.start("dash");
         ExternalCommand.Ended allowed =
                 ExternalCommand.tryToRun(PATIENCE, OsUser.forServers().command(List.of("nice", "-n", "-15", "true")));
@@ -64,7 +64,7 @@ class GuardTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"dash", "bash"})
-    void aGuardThatWasKilledGoesOnWithTheAgentThatRuns(String shell) {
+    void restartedGuardAdoptsRunningAgent(String shell) {
         guard.start(shell);
         ProcessId agent = guard.awaitAgent();
         long before = guard.pid();
@@ -80,9 +80,9 @@ class GuardTest {
         guard.awaitAgentOtherThan(agent);
     }
 
-    /// An agent refuses to run where it finds no guard.
+    /// An agent refuses to run if it finds no guard.
     @Test
-    void whenTheStateDirectoryIsGoneTheNextAgentAndASecondGuardFindThisOne() throws InterruptedException, IOException {
+    void recreatesPidFileAfterStateDirectoryIsDeleted() throws InterruptedException, IOException {
         guard.start("dash");
         ProcessId agent = guard.awaitAgent();
         long before = guard.pid();
@@ -96,13 +96,13 @@ class GuardTest {
     }
 
     @Test
-    void aSecondGuardIsRefusedInOneLine() throws InterruptedException, IOException {
+    void refusesSecondGuard() throws InterruptedException, IOException {
         guard.start("dash");
         refuseSecond();
     }
 
     @Test
-    void withoutFlockASecondGuardIsRefusedAndAKilledOnesPlaceIsTaken() throws InterruptedException, IOException {
+    void lockingWorksWithoutFlock() throws InterruptedException, IOException {
         Path programs = Files.createDirectory(guard.home().resolve("programs"));
         for (String name : new String[] {
             "dash", "sh", "dirname", "readlink", "id", "mkdir", "ln", "rm", "mv", "sleep", "date", "stat", "sync", "tr"
@@ -133,7 +133,7 @@ class GuardTest {
     }
 
     @Test
-    void anAgentThatRefusesItsFirstStartIsNotRepeated() throws IOException, InterruptedException {
+    void exitsIfAgentRefusesFirstStart() throws IOException, InterruptedException {
         Files.createFile(guard.home().resolve("refuses"));
         Process only = guard.launch("dash");
         assertThat(only.waitFor(60, TimeUnit.SECONDS)).isTrue();
@@ -143,27 +143,28 @@ class GuardTest {
     }
 
     @Test
-    void aPassedLeaseIsGivenUpThoughNoServerRuns() {
+    void fencesExpiredLeaseEvenWithoutServer() {
         guard.start("dash");
         guard.lease(7, 1_000, 500);
         guard.awaitFenced(7);
         assertThat(guard.data().resolve("standby.signal")).exists();
-        // for people: the agent makes an event of it when it is there
+        // the agent later publishes this line as an event
         await().atMost(PATIENCE)
                 .untilAsserted(() -> assertThat(guard.state().resolve("facts"))
                         .content()
                         .matches(
                                 "\\S+ 7 gave up term 7: its lease ended \\d+ ms ago, .*; no postmaster was running\n"));
-        // what is fenced only grows
+        // the fenced term never decreases
         guard.lease(5, 1_000, 0);
         await().atMost(PATIENCE).until(() -> !Files.exists(guard.state().resolve("lease")));
         assertThat(new GuardFence(guard.state()).read().value()).isEqualTo(7);
     }
 
-    /// As after a power cut: the lease ran out while nothing ran, so the fence comes before the first agent.
+    /// Simulates a power failure. The lease expired while nothing was running, so the fence precedes the first
+    /// agent.
     @ParameterizedTest
     @ValueSource(strings = {"dash", "bash"})
-    void aLeaseThatPassedWhileNothingRanIsGivenUpBeforeTheAgentStarts(String shell) {
+    void fencesLeaseThatExpiredWhileStopped(String shell) {
         guard.start(shell);
         ProcessId agent = guard.awaitAgent();
         guard.killGuard();
@@ -178,7 +179,7 @@ class GuardTest {
     }
 
     @Test
-    void theLaterOfBothRoutesCounts() {
+    void usesLaterDeadlineOfBothRoutes() {
         guard.start("dash");
         guard.lease(7, -5_000, 60_000);
         guard.awaitPolls(3);
@@ -188,7 +189,7 @@ class GuardTest {
     }
 
     @Test
-    void aLeaseOfAnotherBootOrOfAnImpossibleLengthHasPassed() {
+    void treatsLeaseFromAnotherBootOrTooLongAsExpired() {
         guard.start("bash");
         long later = TestGuard.uptimeMillis() + 60_000;
         guard.leaseFile("boot=another\nterm=3\nbus=" + later + "\npeer=0\nkill_before=300\ndata_directory="
@@ -199,7 +200,7 @@ class GuardTest {
     }
 
     @Test
-    void garbageIsNoLeaseAndIsSaidOnce() throws IOException {
+    void ignoresMalformedLeaseAndLogsOnce() throws IOException {
         guard.start("dash");
         guard.leaseFile("boot=x\nterm=");
         guard.awaitPolls(3);
@@ -209,7 +210,7 @@ class GuardTest {
     }
 
     @Test
-    void aMissingDataDirectoryIsNotMade() throws IOException {
+    void doesNotCreateMissingDataDirectory() throws IOException {
         Files.delete(guard.data().resolve("PG_VERSION"));
         guard.start("dash");
         guard.awaitPolls(2);
@@ -221,7 +222,7 @@ class GuardTest {
     }
 
     @Test
-    void anAgentThatDoesNotMoveAfterAFenceIsReplaced() {
+    void replacesAgentThatStallsAfterFence() {
         guard.start("dash");
         ProcessId agent = guard.awaitAgent();
         agent.send(Signal.STOP);
@@ -232,11 +233,11 @@ class GuardTest {
     }
 
     @Test
-    void aStopEndsAgentAndGuardAndDisarmsTheWatchdog() {
+    void stopTerminatesAgentAndDisarmsWatchdog() {
         guard.start("dash");
         ProcessId agent = guard.awaitAgent();
         Signal.TERM.sendTo(guard.pid());
-        await("the end").atMost(PATIENCE).until(() -> guard.process().isEmpty());
+        await("the guard to exit").atMost(PATIENCE).until(() -> guard.process().isEmpty());
         assertThat(agent.isAlive()).isFalse();
         assertThat(guard.fed()).endsWith("V");
         assertThat(guard.state().resolve("guard.pid")).doesNotExist();

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/// A guard with a real server that it has started (rules L3, L5, L6).
+/// Tests the guard with a real PostgreSQL server that it started (rules L3, L5, L6).
 class GuardedServerTest {
 
     private static final Path FOLDER = Folders.temporary("guarded");
@@ -62,7 +62,7 @@ class GuardedServerTest {
     }
 
     @Test
-    void aServerWhoseLeaseIsGoodIsLeftAlone() {
+    void leavesServerWithValidLeaseRunning() {
         assertThat(SERVER.query("SELECT pg_is_in_recovery()")).isEqualTo("t");
         becomePrimary(1);
         long postmaster = postmaster();
@@ -73,7 +73,7 @@ class GuardedServerTest {
     }
 
     @Test
-    void atTheEndOfTheLeaseNobodyIsLeftAndNothingIsAcknowledgedAnyMore() throws InterruptedException {
+    void killsAllProcessesAndStopsCommitsWhenLeaseExpires() throws InterruptedException {
         becomePrimary(4);
         SERVER.execute("CREATE TABLE IF NOT EXISTS t (n bigint)");
         AtomicLong acknowledged = new AtomicLong();
@@ -105,7 +105,7 @@ class GuardedServerTest {
     }
 
     @Test
-    void backendsThatOutliveTheirPostmasterAreKilledToo() throws SQLException {
+    void killsBackendsThatOutlivePostmaster() throws SQLException {
         becomePrimary(2);
         try (Connection open = DriverManager.getConnection(SERVER.jdbcUrl())) {
             assertThat(open.isValid(10)).isTrue();
@@ -118,13 +118,13 @@ class GuardedServerTest {
         assertThat(SERVER.processes().all()).isEmpty();
     }
 
-    /// It runs on wherever its directory is, and no file leads to it any more.
+    /// The server keeps running after the rename, but its pid file is not at the expected path.
     @Test
-    void aPrimaryWhoseDirectoryWasRenamedIsKilledWhenItsLeaseEnds() throws IOException {
+    void killsPrimaryWhoseDataDirectoryWasRenamed() throws IOException {
         becomePrimary(9);
         soon("standby.signal back").until(() -> Files.exists(signal()));
         guard.awaitPolls(2);
-        // PostgreSQL ends by itself when it cannot finish one
+        // PostgreSQL would exit on its own if a checkpoint failed after the rename
         SERVER.execute("CHECKPOINT");
         Path aside = guard.data().resolveSibling("aside");
         Files.move(guard.data(), aside);
@@ -138,22 +138,22 @@ class GuardedServerTest {
     }
 
     @Test
-    void aServerStillInRecoveryIsKilledToo() {
+    void killsServerStillInRecovery() {
         guard.lease(3, 400, 0);
         guard.awaitFenced(3);
         assertThat(SERVER.processes().all()).isEmpty();
     }
 
     @Test
-    void aServerPromotedByHandIsKilledOnceLeasesAreKept() throws IOException {
-        // as if pgbaton had never started it: it may be a primary that is to be taken over
+    void killsManuallyPromotedServerOnceArmed() throws IOException {
+        // as if pgbaton had never started the server, which could be a primary awaiting adoption
         Files.delete(guard.state().resolve("armed"));
         SERVER.execute("SELECT pg_promote()");
         guard.awaitPolls(4);
         assertThat(SERVER.isRunning()).isTrue();
 
         Guard.requireBeside(guard.state(), guard.data(), PROGRAMS).arm();
-        soon("its end").until(() -> SERVER.processes().all().isEmpty());
+        soon("the server to exit").until(() -> SERVER.processes().all().isEmpty());
         soon("the line").until(() -> guard.logged().contains("writable without a lease"));
         startServer();
         assertThat(SERVER.query("SELECT pg_is_in_recovery()")).isEqualTo("t");
@@ -161,18 +161,18 @@ class GuardedServerTest {
         assertThat(SERVER.isRunning()).isTrue();
     }
 
-    /// D2: nobody knows of its lease any more, and another primary may be chosen when it has run out.
+    /// D2: the lease file is lost, and another primary can be elected when the lease expires.
     @Test
-    void aPrimaryWhoseStateDirectoryIsEmptiedIsKilled() throws IOException {
+    void killsPrimaryWhoseStateDirectoryIsEmptied() throws IOException {
         becomePrimary(5);
         guard.awaitPolls(2);
         Files.delete(guard.state().resolve("lease"));
         Files.deleteIfExists(guard.state().resolve("armed"));
-        soon("its end").until(() -> SERVER.processes().all().isEmpty());
+        soon("the server to exit").until(() -> SERVER.processes().all().isEmpty());
     }
 
     @Test
-    void theServerOutlivesAgentAndGuardAndIsWatchedAgain() {
+    void serverSurvivesAgentAndGuardRestarts() {
         becomePrimary(6);
         long postmaster = postmaster();
         ProcessId agent = guard.awaitAgent();
@@ -188,10 +188,10 @@ class GuardedServerTest {
     }
 
     @Test
-    void aStopEndsTheServerCleanlyAndGivesTheLeaseUp() {
+    void stopShutsDownServerCleanlyAndReleasesLease() {
         becomePrimary(8);
         Signal.TERM.sendTo(guard.pid());
-        soon("the end").until(() -> guard.process().isEmpty());
+        soon("the guard to exit").until(() -> guard.process().isEmpty());
         assertThat(SERVER.processes().all()).isEmpty();
         assertThat(guard.agent()).isEmpty();
         assertThat(new GuardFence(guard.state()).read().value()).isEqualTo(8);
@@ -200,7 +200,7 @@ class GuardedServerTest {
     }
 
     @Test
-    void aStartThatFailsIsAnsweredWithItsLastLineAndAStaleOneIsNotRun() throws IOException {
+    void reportsFailedStartAndSkipsStaleRequest() throws IOException {
         Guard beside = Guard.requireBeside(guard.state(), guard.data(), PROGRAMS);
         PostgresPrograms.Ended ended =
                 beside.run(List.of("pg_ctl", "start", "-D", "/nonexistent"), Duration.ofSeconds(30));
@@ -217,7 +217,7 @@ class GuardedServerTest {
     }
 
     private void startServer() {
-        // the agent waits for this, too: a killed postmaster that nobody has reaped looks alive to PostgreSQL
+        // the agent also waits for this, because an unreaped postmaster looks alive to PostgreSQL
         soon("a free pid").until(GuardedServerTest::isReaped);
         Guard beside = Guard.requireBeside(guard.state(), guard.data(), PROGRAMS);
         PostgresPrograms.Ended ended = beside.run(
@@ -249,7 +249,7 @@ class GuardedServerTest {
         }
     }
 
-    /// As the agent does it: the lease first (L6).
+    /// Writes the lease before promoting, as the agent does (L6).
     private void becomePrimary(long term) {
         guard.lease(term, 60_000, 0);
         Guard.requireBeside(guard.state(), guard.data(), PROGRAMS).wake();

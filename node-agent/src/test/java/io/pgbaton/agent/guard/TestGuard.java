@@ -18,8 +18,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/// `pgbaton-guard` as it is installed, but for the agent: that is a shell that says its pid and, when it is to be
-/// `lively`, moves a little. The watchdog is an ordinary file, which gets a character at each of the guard's polls.
+/// Runs the real `pgbaton-guard` with a stub agent: a shell script that writes its pid and, while the file `lively`
+/// exists, uses a little CPU. The watchdog is a regular file that receives one character per poll.
 final class TestGuard implements AutoCloseable {
 
     private static final Path SOURCES = Path.of("..", "distribution", "src");
@@ -59,7 +59,7 @@ final class TestGuard implements AutoCloseable {
         this(Path.of(""));
     }
 
-    /// Guards `data`; without one, a directory that only looks like a server's.
+    /// Guards `data`. If the path is empty, creates a fake data directory.
     TestGuard(Path data) {
         this.data = data.toString().isEmpty() ? folder.resolve("data") : data;
         try {
@@ -74,7 +74,7 @@ final class TestGuard implements AutoCloseable {
                 Files.writeString(this.data.resolve("PG_VERSION"), "15\n");
             }
             Files.writeString(configuration(), """
-                    # as a person writes it
+                    # hand-written style
                     include 'who.conf'
                     Data_Directory = '%s' # quoted
                     state_directory=%s
@@ -92,12 +92,12 @@ final class TestGuard implements AutoCloseable {
         return folder.resolve("home");
     }
 
-    /// The link by which the guard is started, as `/opt/pgbaton` is one to a version's folder.
+    /// The symbolic link through which the guard is started, like `/opt/pgbaton`.
     private Path installed() {
         return folder.resolve("installed");
     }
 
-    /// Unpacks another version beside this one, whose agent says `words`, and moves the link.
+    /// Installs a second version, whose agent prints `text`, and points the link to it.
     void upgrade(String words) throws IOException {
         Path next = folder.resolve("next");
         copy(home().resolve("bin"), next.resolve("bin"));
@@ -123,14 +123,14 @@ final class TestGuard implements AutoCloseable {
         return folder.resolve("watchdog");
     }
 
-    /// Starts a guard in `shell` and waits until it watches.
+    /// Starts a guard in `shell` and waits until it is polling.
     void start(String shell) {
         launch(shell);
         await("a guard that polls").atMost(PATIENCE).until(() -> process().isPresent() && polls() > 1);
     }
 
     Process launch(String... shell) {
-        // no shell can heed a signal that was ignored when it began, as HUP is below nohup
+        // a shell cannot trap a signal that was ignored at startup, as HUP is under nohup
         List<String> words = new ArrayList<>(List.of("env", "--default-signal=HUP"));
         words.addAll(List.of(shell));
         words.addAll(List.of(
@@ -158,12 +158,12 @@ final class TestGuard implements AutoCloseable {
         return process().orElseThrow().pid();
     }
 
-    /// The stand-in that runs now.
+    /// Returns the running stub agent.
     java.util.Optional<ProcessId> agent() {
         return ProcessId.in(state().resolve("agent.pid"));
     }
 
-    /// The one that is to take over.
+    /// Waits for the agent that is about to take over.
     ProcessId awaitNextAgent() {
         Path named = state().resolve("agent.next");
         await("the next agent").atMost(PATIENCE).until(() -> ProcessId.in(named).isPresent());
@@ -189,7 +189,7 @@ final class TestGuard implements AutoCloseable {
     void killGuard() {
         long pid = pid();
         Signal.KILL.sendTo(pid);
-        await("the guard's end").atMost(PATIENCE).until(() -> process().isEmpty());
+        await("the guard to exit").atMost(PATIENCE).until(() -> process().isEmpty());
     }
 
     void awaitPolls(int more) {
@@ -197,7 +197,7 @@ final class TestGuard implements AutoCloseable {
         await(more + " polls").atMost(PATIENCE).until(() -> polls() >= before + more);
     }
 
-    /// What a real watchdog would have been fed.
+    /// Returns everything that the guard has written to the watchdog.
     String fed() {
         return read(watchdog());
     }
@@ -214,7 +214,7 @@ final class TestGuard implements AutoCloseable {
         return read(Path.of("/proc/sys/kernel/random/boot_id")).strip();
     }
 
-    /// A lease that ends `busMillis` and `peerMillis` from now, by the two routes.
+    /// Writes a lease whose two routes expire `kafkaMillis` and `peerMillis` from now.
     void lease(long term, long busMillis, long peerMillis) {
         long now = uptimeMillis();
         leaseFile("""

@@ -1,4 +1,4 @@
-/// The real guard, as a process, beside stand-ins for an agent and beside real PostgreSQL servers.
+/// Tests of the real guard process, with stub agents and real PostgreSQL servers.
 @NullMarked
 package io.pgbaton.agent.guard;
 

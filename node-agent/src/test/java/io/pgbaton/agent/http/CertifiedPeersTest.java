@@ -28,8 +28,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
-/// With credentials an agent grants a lease, and gives its log, to the agents of its cluster alone; what it
-/// knows of its node, to who shows a certificate of the fleet.
+/// With credentials, an agent grants leases and serves WAL only to agents of its own cluster, and serves node
+/// details only to clients with a certificate of the fleet.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class CertifiedPeersTest {
 
@@ -69,7 +69,7 @@ class CertifiedPeersTest {
     }
 
     @Test
-    void aNodeIsGrantedWhatItAsksInItsOwnName() throws Exception {
+    void grantsOnlyToNodeNamedInCertificate() throws Exception {
         assertThat(ask(first, 1).body()).contains("\"granted\":true");
         assertThat(ask(first, 3).statusCode()).isEqualTo(403);
         String recorded = ServedNode.asking(1, ++number);
@@ -85,7 +85,7 @@ class CertifiedPeersTest {
     }
 
     @Test
-    void otherPartsOfTheFleetAreGrantedNothing() throws Exception {
+    void rejectsGrantAndWalRequestsFromOtherComponents() throws Exception {
         Identity monitor = new Identity.Service("prod", Identity.Kind.MONITOR, "s1");
         for (CredentialsFolder other : new CredentialsFolder[] {fleet.node("billing", 1), fleet.of(monitor)}) {
             HttpClient client = ServedNode.client(contextOf(other));
@@ -93,13 +93,13 @@ class CertifiedPeersTest {
             assertThat(ServedNode.get(client, node().peers("/wal?from=0/1")).statusCode())
                     .isEqualTo(403);
         }
-        // its data directory is empty
+        // authorized, but the data directory is empty
         assertThat(ServedNode.get(first, node().peers("/wal?from=0/1")).statusCode())
                 .isEqualTo(500);
     }
 
     @Test
-    void whatAClusterDoesIsForWhoHasToDoWithIt() throws Exception {
+    void restrictsNodeDetailsToAuthorizedClients() throws Exception {
         Identity monitor = new Identity.Service("prod", Identity.Kind.MONITOR, "s1");
         Identity alice = new Identity.Person("prod", "alice", "viewer", "orders");
         Identity bob = new Identity.Person("prod", "bob", "admin", "billing-*,stock");
@@ -119,9 +119,9 @@ class CertifiedPeersTest {
         }
     }
 
-    /// The day on which nobody had renewed anything, and the host whose clock begins in another year.
+    /// Covers a recently expired certificate and a host whose clock is a year behind.
     @Test
-    void noLeaseEndsWithTheCalendar() throws Exception {
+    void grantsDespiteExpiredOrNotYetValidCertificate() throws Exception {
         HttpClient lately = ServedNode.client(contextOf(fleet.node("orders", 6, Duration.ofDays(-13))));
         HttpClient early = ServedNode.client(contextOf(fleet.node("orders", 7, Duration.ofDays(400))));
         assertThat(ask(lately, 6).body()).contains("\"granted\":true");
@@ -137,7 +137,7 @@ class CertifiedPeersTest {
     }
 
     @Test
-    void nobodyElseGetsIn() throws GeneralSecurityException {
+    void rejectsClientsWithoutFleetCertificate() throws GeneralSecurityException {
         FleetCertificates another = FleetCertificates.in(folder.resolve("another"), "prod");
         CredentialsFolder forged = another.node("orders", 1);
         SSLContext withoutCertificate = trusting(Optional.empty());
@@ -148,7 +148,7 @@ class CertifiedPeersTest {
         }
     }
 
-    /// This fleet's servers, with somebody's own certificate.
+    /// Returns a context that trusts this fleet's servers and presents `clientCredentials`.
     private SSLContext trusting(Optional<LiveCredentials> shown) throws GeneralSecurityException {
         SSLContext context = SSLContext.getInstance("TLS");
         context.init(
@@ -160,7 +160,7 @@ class CertifiedPeersTest {
     }
 
     @Test
-    void whoIsRevokedIsOutThoughHisConnectionIsOpen() throws Exception {
+    void rejectsRevokedCertificateOnOpenConnection() throws Exception {
         CredentialsFolder stolen = fleet.node("orders", 5);
         HttpClient thief = ServedNode.client(contextOf(stolen));
         assertThat(ask(thief, 5).statusCode()).isEqualTo(200);
@@ -173,7 +173,7 @@ class CertifiedPeersTest {
     }
 
     @Test
-    void everybodyMayKnowTheRoleAndTheFleetTheRest() throws Exception {
+    void roleChecksArePublicAndOtherRoutesNeedCertificate() throws Exception {
         HttpClient balancer = ServedNode.client(trusting(Optional.empty()));
         assertThat(ServedNode.get(balancer, node().front("/primary")).statusCode())
                 .isEqualTo(503);
@@ -194,7 +194,7 @@ class CertifiedPeersTest {
     }
 
     @Test
-    void anAgentAsksTheNodeThatItMeansAndNoOther() throws IOException {
+    void clientVerifiesPeerNodeIdentity() throws IOException {
         PeerHttp http = new PeerHttp(node().config, Optional.of(fleet.tls("orders", 1)));
         java.net.URI page = node().peers("/liveness");
 
@@ -207,7 +207,7 @@ class CertifiedPeersTest {
     }
 
     @Test
-    void aRenewedCertificateIsShownWithoutARestart() throws Exception {
+    void usesRenewedCertificateWithoutRestart() throws Exception {
         fleet.node("orders", 2);
         String renewed = PemFile.certificates(own.certificate())
                 .getFirst()
@@ -224,7 +224,7 @@ class CertifiedPeersTest {
     }
 
     @Test
-    void aSecretIsDemandedBesideTheCertificate() throws Exception {
+    void requiresClusterSecretInAdditionToCertificate() throws Exception {
         Path beside = java.nio.file.Files.createDirectories(folder.resolve("secret"));
         try (ServedNode both =
                 new ServedNode(beside, "credentials = '" + own.path() + "'", "cluster_secret = '" + SECRET + "'")) {

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// The command line and a real agent, over TLS with the certificates of the fleet.
+/// Tests the CLI against a real agent over TLS, with the fleet's certificates.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class CommandLineOverTlsTest {
 
@@ -51,7 +51,7 @@ class CommandLineOverTlsTest {
         return served.orElseThrow();
     }
 
-    /// The agent at its advertised_url.
+    /// Returns a client for the agent at its advertised_url.
     private AgentClient agentAt(URI url, Optional<CredentialsFolder> credentials) {
         NodeProfile profile = new NodeProfile(
                 "n2",
@@ -63,21 +63,21 @@ class CommandLineOverTlsTest {
     }
 
     @Test
-    void aPersonWithACertificateIsToldEverything() {
+    void userWithCertificateCanQueryAgent() {
         CredentialsFolder alice = fleet.of(new Identity.Person("prod", "alice", "viewer", "*"));
 
         for (URI url : List.of(node().front("/"), node().peers(""))) {
             AgentClient agent = agentAt(url, Optional.of(alice));
             assertThat(agent.node().heartbeat().node()).isEqualTo(new NodeId(2));
         }
-        // it answers him, and has nothing yet to tell
+        // the request is authorized, but the agent has no view yet
         assertThatThrownBy(() -> agentAt(node().front(""), Optional.of(alice)).reach())
                 .isInstanceOfSatisfying(
                         CommandFailed.class, failed -> assertThat(failed.line()).contains("has read no view of"));
     }
 
     @Test
-    void whoHasNoneIsToldHowToGetOne() throws IOException {
+    void explainsHowToGetMissingCertificate() throws IOException {
         Path trust = Files.createDirectories(folder.resolve("trust"));
         Files.copy(own.authorities(), trust.resolve("fleet.crt"));
 
@@ -92,11 +92,11 @@ class CommandLineOverTlsTest {
                         failed -> assertThat(failed.line()).contains("its certificate does not count here"));
     }
 
-    /// `daemon start`, `daemon stop` and `adopt --undo` ask it where http_listen is, which is no name in its
+    /// `daemon start`, `daemon stop` and `adopt --undo` connect to http_listen, which is not a name in the
     /// certificate.
     @ParameterizedTest
     @ValueSource(strings = {"0.0.0.0", "*", "127.0.0.1", "localhost", "[::]"})
-    void theAgentOfThisHostIsFoundHoweverItsAddressIsWritten(String host) throws IOException {
+    void findsLocalAgentForAnyListenAddress(String host) throws IOException {
         int port = host.equals("[::]") ? 1 : node().config.local().http().port();
         Path conf = Files.writeString(
                 folder.resolve("written.conf"),

@@ -32,7 +32,7 @@ class MetricsTest {
     private static final NodeId SECOND = new NodeId(2);
     private static final Term ONE = new Term(1);
 
-    /// A standby that streams and has 2,000 bytes to replay; a command has said `tier=1` of its cluster.
+    /// A streaming standby with 2,000 bytes to replay, in a cluster that a command labeled `tier=1`.
     private static NodePage page() {
         NodeProfile profile = new NodeProfile(
                 "n2",
@@ -78,7 +78,7 @@ class MetricsTest {
     }
 
     @Test
-    void aScraperFindsNothingWrongAndTheDocumentationHasThem() {
+    void metricsPassPromtoolAndAreDocumented() {
         String metrics = metrics(EnumSet.allOf(MetricDialect.class));
 
         assertThat(Promtool.problems(metrics)).isEmpty();
@@ -86,7 +86,7 @@ class MetricsTest {
     }
 
     @Test
-    void whatACommandSaysOfTheClusterCountsBeforeTheConfiguration() {
+    void labelsSetByCommandOverrideConfiguration() {
         assertThat(metrics(Set.of()))
                 .contains(
                         "pgbaton_agent_label{cluster=\"orders\",node=\"2\",label=\"tier\",value=\"1\"} 1\n",
@@ -95,7 +95,7 @@ class MetricsTest {
     }
 
     @Test
-    void dashboardsForPatroniFindTheirNames() {
+    void exportsPatroniMetricNames() {
         assertThat(metrics(Set.of(MetricDialect.PATRONI)))
                 .contains(
                         "\npatroni_replica{scope=\"orders\",name=\"n2\"} 1.0\n",

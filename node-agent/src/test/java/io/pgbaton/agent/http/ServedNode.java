@@ -38,8 +38,7 @@ import java.util.Map;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
 
-/// What the agent of node 2 of cluster `orders` answers over HTTP, and nothing else of it: its server is a
-/// standby that has given term 1 up.
+/// Only the HTTP server of an agent: node 2 of cluster `orders`, a standby that is fenced in term 1.
 final class ServedNode implements AutoCloseable {
 
     final AgentConfig config;
@@ -118,7 +117,7 @@ final class ServedNode implements AutoCloseable {
         return tls.isPresent() ? "https://" : "http://";
     }
 
-    /// The request number `number` of node `from` for a grant of term 1.
+    /// Returns a grant request for term 1 from node `from`, with sequence number `number`.
     static String asking(int from, long number) {
         return new String(
                 JsonCodec.write(new GrantMessage.Asked(

@@ -19,19 +19,19 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// A crowd at the port that anybody may reach, which begins requests and ends none.
+/// Many clients on the public port start requests and never finish them.
 class SlowCrowdTest {
 
     private static final int CLIENTS = 250;
     private static final int HEADER_BYTES = 190_000;
-    /// An agent's whole heap has 48.
+    /// The agent's whole heap is 48 MB.
     private static final long MOST_HEAP_BYTES = 12_000_000;
 
     private final List<Socket> crowd = new ArrayList<>();
     private long asked;
 
     @Test
-    void itCostsLittleHeapAndNoGrantWithoutTls() throws Exception {
+    void slowClientsUseLittleHeapAndBlockNoGrantsWithoutTls() throws Exception {
         Path folder = Folders.temporary("crowd");
         try (ServedNode node = new ServedNode(folder, "insecure = yes")) {
             staysUsable(node, HttpClient.newHttpClient(), "GET / HTTP/1.1\r\nX-Slow: " + "x".repeat(HEADER_BYTES));
@@ -42,13 +42,13 @@ class SlowCrowdTest {
     }
 
     @Test
-    void itCostsLittleHeapAndNoGrantWithTls() throws Exception {
+    void slowClientsUseLittleHeapAndBlockNoGrantsWithTls() throws Exception {
         Path folder = Folders.temporary("crowd");
         FleetCertificates fleet = FleetCertificates.in(folder, "prod");
         HttpClient first = ServedNode.client(new LiveCredentials(fleet.node("orders", 1)).context());
         String credentials = "credentials = '" + fleet.node("orders", 2).path() + "'";
         try (ServedNode node = new ServedNode(folder, credentials)) {
-            // the beginning of a handshake: a record of 512 bytes that never come
+            // the start of a handshake, announcing a 512-byte record that never arrives
             staysUsable(node, first, "\u0016\u0003\u0001\u0002\u0000\u0001\u0000\u0001\u00fc\u0003\u0003");
         } finally {
             end(folder);
@@ -66,7 +66,7 @@ class SlowCrowdTest {
         }
         assertThat(heap() - before).isLessThan(MOST_HEAP_BYTES);
         granted(node, first);
-        await("an answer beside them")
+        await("a response to another client")
                 .atMost(Duration.ofSeconds(20))
                 .ignoreExceptions()
                 .until(() -> ServedNode.get(first, node.front("/replica")).statusCode() == 200);
@@ -83,7 +83,7 @@ class SlowCrowdTest {
         return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
     }
 
-    /// A client that is hung up on is a success of the other side.
+    /// The server may close the connection, which is acceptable.
     private static Socket unfinished(ServedNode node, String beginning) throws IOException {
         Socket client = new Socket(
                 InetAddress.getLoopbackAddress(), node.config.local().http().port());

@@ -29,8 +29,8 @@ class WalTailPageTest {
     private static final int PAGE = 8192;
 
     @Test
-    void whatADiskDoesNotGiveIsNotTheEndOfTheLog(@TempDir Path data) throws Exception {
-        // a log of one page in a segment; the first stands at 0/0
+    void readErrorIsNotTreatedAsEndOfWal(@TempDir Path data) throws Exception {
+        // one page of WAL in the first segment, starting at 0/0
         Path wal = Files.createDirectories(data.resolve("pg_wal"));
         Files.write(wal.resolve("000000010000000000000000"), new byte[PAGE]);
         WalFiles files = WalFiles.of(new DataDirectory(data), new Timeline(1));

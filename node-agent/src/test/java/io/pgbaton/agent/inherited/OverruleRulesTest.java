@@ -29,7 +29,7 @@ class OverruleRulesTest {
         "recovery_min_apply_delay, 30min, 0",
         "promote_trigger_file, /tmp/promote, ''"
     })
-    void whatAStandbyMayNotHaveIsOverruledAndNamed(String name, String value, String instead) {
+    void overridesAndReportsUnsafeStandbySettings(String name, String value, String instead) {
         assertThat(of(ELECTABLE, Map.of(name, value))).singleElement().satisfies(one -> {
             assertThat(one.set()).isEqualTo(instead);
             assertThat(one.words()).startsWith(name + " = '" + value + "' was left");
@@ -37,7 +37,7 @@ class OverruleRulesTest {
     }
 
     @Test
-    void aServerThatIsRightIsLeftAlone() {
+    void leavesCorrectSettingsUnchanged() {
         assertThat(of(
                         ELECTABLE,
                         Map.of(
@@ -51,24 +51,24 @@ class OverruleRulesTest {
     }
 
     @Test
-    void historiesOfTimelinesDoNotComeOutOfAnArchive() {
+    void preventsRestoringHistoryFilesFromArchive() {
         OverruledSetting first =
                 of(ELECTABLE, Map.of("restore_command", "cp /archive/%f %p")).getFirst();
         assertThat(first.set()).isEqualTo("case %f in *.history) exit 1;; esac; cp /archive/%f %p");
         assertThat(of(ELECTABLE, Map.of("restore_command", first.set()))).isEmpty();
-        // the agent's own order, or a copy that has to become consistent first
+        // the agent set the command itself, or the copy must become consistent first
         assertThat(of(new OverruleRules.Heir(15, true, true), Map.of("restore_command", "cp /archive/%f %p")))
                 .isEmpty();
     }
 
     @Test
-    void aDelayIsAllowedWhereAgentConfOrThePriorityWantsIt() {
+    void allowsApplyDelayOnIntentionallyDelayedStandby() {
         assertThat(of(new OverruleRules.Heir(15, false, false), Map.of("recovery_min_apply_delay", "1h")))
                 .isEmpty();
     }
 
     @Test
-    void aNameThatPostgresqlHasForgottenIsNeverWritten() {
+    void neverWritesSettingRemovedFromPostgres() {
         assertThat(of(new OverruleRules.Heir(16, true, false), Map.of("promote_trigger_file", "/tmp/x")))
                 .isEmpty();
     }

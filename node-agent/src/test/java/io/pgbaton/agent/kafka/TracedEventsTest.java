@@ -28,7 +28,7 @@ class TracedEventsTest {
     }
 
     @Test
-    void whatANodeDoesForAChangeOfPrimaryBelongsToItsTrace() {
+    void addsTraceToPrimaryChangeEvents() {
         Traceparent trace = Traceparent.of("a failover");
 
         assertThat(EventSender.traced(EventKind.STANDBY_PROMOTE, SAID, view(trace)))

@@ -40,7 +40,7 @@ class ViewAskerTest {
         return AgentFile.load(file).config().node();
     }
 
-    /// Looks once a second for so long.
+    /// Polls once a second for the given time.
     private void look(ViewAsker asker, Duration time) {
         for (long second = 0; second < time.toSeconds(); second++) {
             asker.look();
@@ -66,7 +66,7 @@ class ViewAskerTest {
     }
 
     @Test
-    void o5AViewThatIsMissingIsAskedForAndAgainEveryHalfMinute() throws IOException {
+    void o5RequestsMissingViewEveryThirtySeconds() throws IOException {
         ViewAsker asker = new ViewAsker(node(), () -> missing, asked::add, new Ticking());
         look(asker, Duration.ofSeconds(10));
         assertThat(asked).singleElement().satisfies(request -> {

@@ -24,7 +24,7 @@ class CopySiteTest {
     }
 
     @Test
-    void aCopyIsSealedUntilItIsWholeAndThenTakesTheOldOnesPlace() throws IOException {
+    void copyIsSealedUntilCompleteAndThenReplacesOldDirectory() throws IOException {
         CopySite site = CopySite.of(data);
         site.prepare();
         assertThat(site.copy()).isEqualTo(data.resolveSibling("data.pgbaton-clone"));
@@ -41,7 +41,7 @@ class CopySiteTest {
     }
 
     @Test
-    void anAgentThatEndedBetweenTheTwoRenamesLeavesAWholeCopy() throws IOException {
+    void recoversFromCrashBetweenRenames() throws IOException {
         CopySite site = CopySite.of(data);
         site.prepare();
         server(site.copy(), "new");
@@ -57,7 +57,7 @@ class CopySiteTest {
     }
 
     @Test
-    void fromWithinEveryEntryIsReplaced() throws IOException {
+    void inPlaceCopyReplacesEveryEntry() throws IOException {
         Files.writeString(data.resolve("only-in-the-old"), "");
         CopySite site = new CopySite.Inside(data);
         site.prepare();
@@ -71,9 +71,9 @@ class CopySiteTest {
         assertThat(CopySeal.isClosed(data)).isFalse();
     }
 
-    /// A disk's root has it, and only root may move it.
+    /// The root of a file system has `lost+found`, which only root can move.
     @Test
-    void whatBelongsToTheDiskStaysWhereItIs() throws IOException {
+    void leavesLostAndFoundInPlace() throws IOException {
         Path found = Files.createDirectory(data.resolve("lost+found"));
         Object inode = Files.getAttribute(found, "unix:ino");
         CopySite.Inside site = new CopySite.Inside(data);
@@ -92,7 +92,7 @@ class CopySiteTest {
     }
 
     @Test
-    void cutShortWhileEntriesAreMovedNothingOfEitherIsLeft() throws IOException {
+    void clearsBothAfterCrashDuringMove() throws IOException {
         CopySite.Inside site = new CopySite.Inside(data);
         site.prepare();
         server(site.copy(), "new");
@@ -109,7 +109,7 @@ class CopySiteTest {
     }
 
     @Test
-    void cutShortBeforeThatTheOldServerIsAsItWas() throws IOException {
+    void keepsOldServerAfterCrashBeforeMove() throws IOException {
         CopySite.Inside site = new CopySite.Inside(data);
         site.prepare();
         server(site.copy(), "new");
@@ -123,7 +123,7 @@ class CopySiteTest {
     }
 
     @Test
-    void cutShortBeforeTheSealIsOpenedOnlyThatIsDone() throws IOException {
+    void onlyRemovesSealAfterCrashAtLastStep() throws IOException {
         CopySite.Inside site = new CopySite.Inside(data);
         Files.createDirectory(site.copy());
         Files.createDirectory(data.resolve("pgbaton-replaced"));
@@ -138,7 +138,7 @@ class CopySiteTest {
     }
 
     @Test
-    void whatALinkInAReplacedServerLeadsToStays() throws IOException {
+    void deleteDoesNotFollowSymbolicLinks() throws IOException {
         Path space = Files.createDirectories(parent.resolve("space/PG_15"));
         Files.createDirectories(data.resolve("pg_tblspc"));
         Files.createSymbolicLink(data.resolve("pg_tblspc/16385"), space.getParent());
@@ -149,7 +149,7 @@ class CopySiteTest {
     }
 
     @Test
-    void aMountPointsNameMayHaveBlanks() {
+    void parsesMountPointWithSpaces() {
         assertThat(MountPoints.placeOf("36 35 98:0 / /srv/data\\040one rw,noatime shared:1 - ext4 /dev/sdb rw"))
                 .isEqualTo("/srv/data one");
         assertThat(MountPoints.contain(Path.of("/proc"))).isTrue();

@@ -40,7 +40,7 @@ class TargetLayoutTest {
     }
 
     @Test
-    void whatTheOldServerHadElsewhereIsFilledBesideItAndTakesItsPlace() throws IOException {
+    void replacesExternalTablespaceAndWalInPlace() throws IOException {
         TargetLayout layout = plan(Map.of(THERE, Path.of("/configured/elsewhere")));
         assertThat(layout.mapping()).isEqualTo(Map.of(THERE, space.resolve("pgbaton-clone")));
         write(space.resolve("pgbaton-clone/left"), "by an earlier copy");
@@ -64,7 +64,7 @@ class TargetLayoutTest {
     }
 
     @Test
-    void whatTheCopyDoesNotReplaceStays() throws IOException {
+    void keepsUnrelatedFiles() throws IOException {
         write(space.resolve("PG_13_1/1/kept"), "by pg_upgrade");
         write(log.resolve("other-cluster/000000010000000000000001"), "another server's");
         write(log.resolve("00000002.history"), "old");
@@ -83,7 +83,7 @@ class TargetLayoutTest {
     }
 
     @Test
-    void aLogThatCameInsideOfTheCopyGoesWhereTheLogWas() throws IOException {
+    void movesCopiedWalToExistingWalDirectory() throws IOException {
         Path copy = data.resolveSibling("copy");
         Files.createDirectories(copy.resolve("pg_tblspc"));
         write(copy.resolve("pg_wal/archive_status/x.ready"), "");
@@ -95,7 +95,7 @@ class TargetLayoutTest {
     }
 
     @Test
-    void withoutAnOldServerAllGoesWhereItIsConfigured() {
+    void usesConfiguredLocationsWithoutOldServer() {
         TargetLayout layout = TargetLayout.plan(
                 Map.of("16384", THERE),
                 Map.of(THERE, Path.of("/here/space")),
@@ -106,7 +106,7 @@ class TargetLayoutTest {
     }
 
     @Test
-    void aDiskWithoutRoomForTwoIsNamedWithFigures() throws IOException {
+    void reportsInsufficientDiskSpace() throws IOException {
         assertThat(DiskSpace.lacking(Map.of(data, 1L << 20))).isEmpty();
         assertThat(DiskSpace.lacking(Map.of(data.resolve("not/there/yet"), 1L << 60))
                         .orElseThrow())

@@ -26,7 +26,7 @@ class GrantsTest {
     }
 
     @Test
-    void l2AGrantBindsForTheLeaseAndTheDrift() {
+    void l2GrantLastsForLeasePlusDrift() {
         Grants.Answer answer = ask(AT_SEVEN, 7, false);
         assertThat(answer.granted()).isTrue();
         assertThat(answer.promised()).isEqualTo(new Term(7));
@@ -35,7 +35,7 @@ class GrantsTest {
     }
 
     @Test
-    void l2WhoPromisedAHigherTermGrantsNothing() {
+    void l2NoGrantAfterPromisingHigherTerm() {
         Grants.Answer answer = ask(AT_SEVEN.promise(new Term(8)), 7, false);
         assertThat(answer.granted()).isFalse();
         assertThat(answer.promised()).isEqualTo(new Term(8));
@@ -43,43 +43,43 @@ class GrantsTest {
     }
 
     @Test
-    void l2WhoLeadsItselfGrantsNothing() {
+    void l2PrimaryDoesNotGrant() {
         assertThat(ask(AT_SEVEN, 7, true).granted()).isFalse();
         assertThat(ask(Standing.NEW, 0, false).granted()).isFalse();
     }
 
     @Test
-    void l2TheTermThatWasPromisedIsGrantedToTheOneThatWasChosen() {
+    void l2GrantsPromisedTermToElectedNode() {
         assertThat(ask(AT_SEVEN.promise(new Term(8)), 8, false).granted()).isTrue();
     }
 
     @Test
-    void f3WhileTheLastGrantRunsNothingIsPromised() {
+    void f3NoPromiseWhileGrantIsActive() {
         Grants granted = ask(AT_SEVEN, 7, false).remembered();
         assertThat(freeze(8, false, granted, null, 11_000)).isEqualTo(new FreezeReply.Alive(1_000));
         assertThat(freeze(8, false, granted, null, 13_030)).isEqualTo(new FreezeReply.Promise());
     }
 
     @Test
-    void f3WhileThePrimarysBytesComeInNothingIsPromised() {
+    void f3NoPromiseWhileReceivingFromPrimary() {
         assertThat(freeze(8, false, Grants.NONE, 2_699L, 11_000)).isEqualTo(new FreezeReply.Alive(2_699));
         assertThat(freeze(8, false, Grants.NONE, 2_700L, 11_000)).isEqualTo(new FreezeReply.Promise());
         assertThat(freeze(8, false, Grants.NONE, null, 11_000)).isEqualTo(new FreezeReply.Promise());
     }
 
     @Test
-    void f3AReleaseSkipsTheWait() {
+    void f3ReleaseSkipsWait() {
         Grants granted = ask(AT_SEVEN, 7, false).remembered();
         assertThat(freeze(8, true, granted, 1L, 11_000)).isEqualTo(new FreezeReply.Promise());
     }
 
     @Test
-    void f4AFreezeBelowThePromiseIsIgnored() {
+    void f4IgnoresFreezeBelowPromise() {
         assertThat(freeze(6, true, Grants.NONE, null, 11_000)).isEqualTo(new FreezeReply.Ignore());
     }
 
     @Test
-    void f10WhoHasALeaseIgnoresAFreeze() {
+    void f10LeaseHolderIgnoresFreeze() {
         LeaseClock begun = NO_LEASE.lead(new LeaseClock.Reign(new Term(7), 4, java.util.Set.of()), 10_000)
                 .claimSent("a", 10_000)
                 .claimRead("a", true, 10_010);
@@ -89,7 +89,7 @@ class GrantsTest {
     }
 
     @Test
-    void l7ARestartCountsAsAGrant() {
+    void l7RestartCountsAsGrant() {
         Grants restarted = Grants.atStart(RULES, 50_000);
         assertThat(freeze(8, false, restarted, null, 53_029)).isEqualTo(new FreezeReply.Alive(3_029));
         assertThat(freeze(8, false, restarted, null, 53_030)).isEqualTo(new FreezeReply.Promise());

@@ -18,7 +18,7 @@ class LeaseAfterRestartTest {
     }
 
     @Test
-    void l7TheLeaseGoesOnWhileADeadlineIsAhead() {
+    void l7ResumesLeaseBeforeDeadline() {
         assertThat(restart(AT_SEVEN, WRITTEN.text(), "b1", 13_999))
                 .isInstanceOfSatisfying(LeaseAfterRestart.GoesOn.class, on -> {
                     assertThat(on.lease().term()).isEqualTo(new Term(7));
@@ -28,7 +28,7 @@ class LeaseAfterRestartTest {
     }
 
     @Test
-    void l7WithoutALeaseThatHoldsTheTermIsGivenUp() {
+    void l7FencesWithoutValidLease() {
         assertFenced(restart(AT_SEVEN, WRITTEN.text(), "b1", 14_000), 7, "ran out 0 ms before");
         assertFenced(restart(AT_SEVEN, WRITTEN.text(), "b2", 12_000), 7, "host was started again");
         assertFenced(restart(Standing.NEW.adopt(new Term(8), 4), WRITTEN.text(), "b1", 12_000), 8, "under term 8");
@@ -46,13 +46,13 @@ class LeaseAfterRestartTest {
     }
 
     @Test
-    void l7WithoutALeaseFileThereIsNothingToGiveUp() {
+    void l7DoesNotFenceWithoutLeaseFile() {
         assertThat(LeaseAfterRestart.from(Optional.empty(), AT_SEVEN, RULES, "b1", 12_000))
                 .isEqualTo(new LeaseAfterRestart.NoLease());
     }
 
     @Test
-    void theLeaseFileIsReadAsItWasWritten() {
+    void leaseRecordRoundTrips() {
         assertThat(WRITTEN.text()).isEqualTo("""
                 boot=b1
                 term=7
@@ -65,7 +65,7 @@ class LeaseAfterRestartTest {
     }
 
     @Test
-    void aRenewalIsWrittenOnceItMovesADeadlineByHalfAHeartbeat() {
+    void writesRenewalOnceDeadlineAdvancesByHalfHeartbeat() {
         assertThat(WRITTEN.isStale(new LeaseRecord("b1", new Term(7), 13_249, 14_249, 300, "/data"), RULES))
                 .isFalse();
         assertThat(WRITTEN.isStale(new LeaseRecord("b1", new Term(7), 13_250, 14_000, 300, "/data"), RULES))
@@ -77,7 +77,7 @@ class LeaseAfterRestartTest {
     }
 
     @Test
-    void theMarginsFitIntoEveryLeaseThatIsAllowed() {
+    void marginsFitShortestLease() {
         LeaseRules shortest = LeaseRules.of(LeaseRules.SHORTEST, Duration.ofMillis(200));
         assertThat(shortest.killBefore()).isEqualTo(100);
         assertThat(shortest.actBefore()).isEqualTo(200);

@@ -13,7 +13,7 @@ import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/// The clock against the rules read literally: a model that keeps whatever happened and looks each route up in it.
+/// Compares the lease clock with a reference model that keeps the full history and applies the rules literally.
 class LeaseClockModelTest {
 
     private static final LeaseRules RULES = LeaseRules.of(Duration.ofSeconds(1), Duration.ofMillis(300));
@@ -22,7 +22,7 @@ class LeaseClockModelTest {
             Set.of(new NodeId(2)),
             Set.of(new NodeId(2), new NodeId(3), new NodeId(4)));
 
-    /// Follows L1, L1c, L2 and M1 with lists of everything.
+    /// Implements L1, L1c, L2 and M1 without optimization.
     private static final class Naive {
         final Map<String, Long> claims = new HashMap<>();
         final List<LeaseClock.GrantAsked> grants = new ArrayList<>();
@@ -80,7 +80,7 @@ class LeaseClockModelTest {
     }
 
     @Test
-    void everyOrderOfEventsGivesTheDeadlinesTheRulesGive() {
+    void matchesReferenceModelForRandomEventOrders() {
         int lapsed = 0;
         int bothRoutes = 0;
         for (long seed = 1; seed <= 2_000; seed++) {
@@ -94,7 +94,7 @@ class LeaseClockModelTest {
                 clock = step(random, now, step, clock, naive);
                 assertThat(clock.begun()).as("seed %d step %d", seed, step).isEqualTo(naive.begun);
                 assertThat(clock.busUntil())
-                        .as("bus, seed %d step %d", seed, step)
+                        .as("kafka, seed %d step %d", seed, step)
                         .isEqualTo(naive.bus);
                 assertThat(clock.peerUntil())
                         .as("peer, seed %d step %d", seed, step)
@@ -104,7 +104,7 @@ class LeaseClockModelTest {
             }
             lapsed += clock.begun() && !clock.holds(now) ? 1 : 0;
         }
-        // the test reaches what it is for
+        // check that the random runs covered the interesting cases
         assertThat(lapsed).isGreaterThan(100);
         assertThat(bothRoutes).isGreaterThan(100);
     }

@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/// L = 3000, h = 500, a = 600, g = 300. Terms of node 1; followers 2 and 3.
+/// L = 3000, h = 500, a = 600, g = 300. Node 1 is the primary, and nodes 2 and 3 are standbys.
 class LeaseClockTest {
 
     private static final LeaseRules RULES = LeaseRules.of(Duration.ofSeconds(3), Duration.ofMillis(500));
@@ -16,7 +16,7 @@ class LeaseClockTest {
     private static final NodeId THREE = new NodeId(3);
     private static final LeaseClock CANDIDATE = LeaseClock.none(RULES).lead(reign(7, 4, TWO, THREE), 10_000);
 
-    /// Claimed at 10 000.
+    /// A lease claimed at 10,000 ms.
     private static final LeaseClock BEGUN = CANDIDATE.claimSent("a", 10_000).claimRead("a", true, 10_020);
 
     private static LeaseClock.Reign reign(long term, long view, NodeId... asked) {
@@ -32,7 +32,7 @@ class LeaseClockTest {
     }
 
     @Test
-    void l1cOnlyAClaimBeginsALease() {
+    void l1cOnlyClaimStartsLease() {
         assertThat(CANDIDATE.claimDue(10_000)).isTrue();
         LeaseClock without = CANDIDATE
                 .acknowledged(beat(7, 10_000), 10_010)
@@ -46,25 +46,25 @@ class LeaseClockTest {
     }
 
     @Test
-    void l1cAVoidClaimBeginsNothingAndAnotherMayBeSent() {
+    void l1cInvalidClaimStartsNothingAndAllowsRetry() {
         LeaseClock refused = CANDIDATE.claimSent("a", 10_000).claimRead("a", false, 10_020);
         assertThat(refused.begun()).isFalse();
         assertThat(refused.claimDue(10_020)).isTrue();
     }
 
     @Test
-    void l1cAClaimReadTooLateBeginsNothing() {
+    void l1cLateClaimStartsNothing() {
         assertThat(CANDIDATE.claimSent("a", 10_000).claimRead("a", true, 13_000).begun())
                 .isFalse();
     }
 
     @Test
-    void l1cAClaimWhoseSendTimeIsNotKnownBeginsNothing() {
+    void l1cClaimWithUnknownSendTimeStartsNothing() {
         assertThat(CANDIDATE.claimRead("of another run", true, 10_020).begun()).isFalse();
     }
 
     @Test
-    void l1cAClaimThatIsNotReadBackIsSentAgainAndEitherCounts() {
+    void l1cResendsUnconfirmedClaimAndAcceptsEither() {
         LeaseClock waiting = CANDIDATE.claimSent("a", 10_000);
         assertThat(waiting.claimDue(10_000 + RULES.claimPatience() - 1)).isFalse();
         assertThat(waiting.claimDue(10_000 + RULES.claimPatience())).isTrue();
@@ -74,20 +74,20 @@ class LeaseClockTest {
     }
 
     @Test
-    void l1AnAcknowledgementRenewsFromWhenTheHeartbeatWasSentInAnyOrder() {
+    void l1AcknowledgementRenewsFromSendTimeInAnyOrder() {
         LeaseClock later = BEGUN.acknowledged(beat(7, 10_900), 11_000);
         assertThat(later.busUntil()).isEqualTo(13_900);
         assertThat(later.acknowledged(beat(7, 10_400), 11_001).busUntil()).isEqualTo(13_900);
     }
 
     @Test
-    void l1AnAcknowledgementAfterTheLapseRenewsNothing() {
+    void l1AcknowledgementAfterExpiryDoesNotRenew() {
         assertThat(BEGUN.acknowledged(beat(7, 12_900), 13_000).holds(13_000)).isFalse();
         assertThat(BEGUN.acknowledged(beat(7, 12_900), 12_999).holds(15_899)).isTrue();
     }
 
     @Test
-    void l1AnAcknowledgementAfterTheLapseOfTheBusRouteRenewsNothingWhileThePeersHold() {
+    void l1AcknowledgementDoesNotRenewExpiredKafkaRoute() {
         LeaseClock peers = peers(BEGUN, 12_500);
         LeaseClock late = peers.acknowledged(beat(7, 12_900), 13_100);
         assertThat(late.busHolds(13_100)).isFalse();
@@ -97,12 +97,12 @@ class LeaseClockTest {
     }
 
     @Test
-    void l1AHeartbeatOfAnotherTermDoesNotCount() {
+    void l1IgnoresHeartbeatOfAnotherTerm() {
         assertThat(BEGUN.acknowledged(beat(6, 11_000), 11_010).busUntil()).isEqualTo(13_000);
     }
 
     @Test
-    void l1cTheBusRouteComesBackByAClaimWhileThePeersHold() {
+    void l1cClaimRestoresKafkaRouteWhilePeerRouteHolds() {
         LeaseClock peers = peers(BEGUN, 12_500);
         assertThat(peers.claimDue(12_999)).isFalse();
         assertThat(peers.claimDue(13_000)).isTrue();
@@ -112,14 +112,14 @@ class LeaseClockTest {
     }
 
     @Test
-    void l1cNoClaimBringsALeaseBackThatRanOut() {
+    void l1cClaimDoesNotRestoreExpiredLease() {
         LeaseClock claimed = BEGUN.claimSent("b", 12_900).claimRead("b", true, 13_000);
         assertThat(claimed.holds(13_000)).isFalse();
         assertThat(claimed.claimDue(13_100)).isFalse();
     }
 
     @Test
-    void l2TheRouteHoldsFromTheEarliestRequestOnceAllHaveGranted() {
+    void l2PeerRouteStartsAtEarliestRequestOnceAllGranted() {
         LeaseClock one = BEGUN.granted(asked(TWO, 10_600), true, 10_610);
         assertThat(one.peerHolds(10_610)).isFalse();
         LeaseClock both = one.granted(asked(THREE, 10_500), true, 10_700);
@@ -132,7 +132,7 @@ class LeaseClockTest {
     }
 
     @Test
-    void l2NoGrantBringsALeaseBackThatRanOut() {
+    void l2GrantDoesNotRestoreExpiredLease() {
         LeaseClock one = BEGUN.granted(asked(TWO, 12_900), true, 12_910);
         assertThat(one.granted(asked(THREE, 12_900), true, 13_000).holds(13_000))
                 .isFalse();
@@ -143,7 +143,7 @@ class LeaseClockTest {
     }
 
     @Test
-    void l2NobodyIsAskedWithoutALeaseAndAloneOnlyTheBusCounts() {
+    void l2RequestsGrantsOnlyWithLeaseAndStandbys() {
         assertThat(CANDIDATE.grantsWanted(10_000)).isEmpty();
         assertThat(BEGUN.grantsWanted(10_100)).containsExactlyInAnyOrder(TWO, THREE);
         assertThat(BEGUN.grantsWanted(13_000)).isEmpty();
@@ -152,18 +152,18 @@ class LeaseClockTest {
     }
 
     @Test
-    void m1UnderANewerViewAllThatItAsksHaveToGrant() {
+    void m1NewerViewRequiresGrantsFromAllItsStandbys() {
         NodeId four = new NodeId(4);
         LeaseClock one = BEGUN.granted(asked(TWO, 10_500), true, 10_510);
         LeaseClock more = one.lead(reign(7, 5, TWO, THREE, four), 10_520).granted(asked(THREE, 10_500), true, 10_530);
         assertThat(more.peerHolds(10_530)).isFalse();
-        // what two granted before binds it all the same
+        // the earlier grant of node 2 still applies
         assertThat(more.granted(asked(four, 10_540), true, 10_550).peerUntil()).isEqualTo(13_500);
         LeaseClock fewer = one.lead(reign(7, 5, THREE), 10_520);
         assertThat(fewer.granted(asked(TWO, 10_540), true, 10_550).peerUntil()).isEqualTo(LeaseClock.NEVER);
         assertThat(fewer.granted(asked(THREE, 10_540), true, 10_550).peerUntil())
                 .isEqualTo(13_540);
-        // who left and came back is asked anew
+        // a node that left and rejoined must grant again
         assertThat(fewer.lead(reign(7, 6, TWO, THREE), 10_560)
                         .granted(asked(THREE, 10_570), true, 10_580)
                         .peerHolds(10_580))
@@ -171,14 +171,14 @@ class LeaseClockTest {
     }
 
     @Test
-    void m1ADeadlineThatWasEarnedStaysUnderANewerView() {
+    void m1NewerViewKeepsExistingDeadline() {
         assertThat(peers(BEGUN, 11_000).lead(reign(7, 5, TWO), 11_100).peerUntil())
                 .isEqualTo(14_000);
         assertThat(BEGUN.lead(reign(7, 3, TWO), 11_100).reign().view()).isEqualTo(4);
     }
 
     @Test
-    void f10AHolderTakesANewerTermWithoutAGap() {
+    void f10HolderAdoptsNewerTermWithoutGap() {
         LeaseClock newer = peers(BEGUN, 10_500).lead(reign(8, 6, TWO, THREE), 11_000);
         assertThat(newer.term()).isEqualTo(new Term(8));
         assertThat(newer.begun()).isTrue();
@@ -190,7 +190,7 @@ class LeaseClockTest {
     }
 
     @Test
-    void f10OneThatHoldsNoLeaseClaimsItsNewerTermLikeAnyCandidate() {
+    void f10NodeWithoutLeaseMustClaimNewerTerm() {
         LeaseClock newer = BEGUN.lead(reign(8, 6, TWO, THREE), 13_000);
         assertThat(newer.begun()).isFalse();
         assertThat(newer.holds(13_000)).isFalse();
@@ -198,18 +198,18 @@ class LeaseClockTest {
     }
 
     @Test
-    void f10AClaimOfTheOldTermBeginsNothingUnderTheNewOne() {
+    void f10IgnoresClaimOfOldTerm() {
         LeaseClock newer = CANDIDATE.claimSent("a", 10_000).lead(reign(8, 6, TWO), 10_010);
         assertThat(newer.claimRead("a", true, 10_020).begun()).isFalse();
     }
 
     @Test
-    void f7AnOlderTermChangesNothing() {
+    void f7IgnoresOlderTerm() {
         assertThat(BEGUN.lead(reign(6, 9), 11_000)).isSameAs(BEGUN);
     }
 
     @Test
-    void l3TheAgentActsAheadOfTheDeadline() {
+    void l3AgentFencesBeforeDeadline() {
         assertThat(BEGUN.fenceAt()).isEqualTo(12_400);
         assertThat(BEGUN.fenceDue(12_399)).isFalse();
         assertThat(BEGUN.fenceDue(12_400)).isTrue();
@@ -218,7 +218,7 @@ class LeaseClockTest {
     }
 
     @Test
-    void l3TheServerMayEndByItselfForATenthOfTheLeaseAndNotIntoTheGuardsMargin() {
+    void l3FastShutdownIsLimitedByGuardMargin() {
         assertThat(BEGUN.fastAttempt(12_400)).isEqualTo(300);
         assertThat(BEGUN.fastAttempt(12_600)).isEqualTo(100);
         assertThat(BEGUN.fastAttempt(12_700)).isZero();
@@ -227,7 +227,7 @@ class LeaseClockTest {
     }
 
     @Test
-    void l3NothingOnItsWayCountsAfterTheEnd() {
+    void l3IgnoresInFlightRenewalsAfterEnd() {
         LeaseClock ended = BEGUN.claimSent("b", 12_000).ended();
         assertThat(ended.claimRead("b", true, 12_010)
                         .acknowledged(beat(7, 12_000), 12_010)
@@ -236,7 +236,7 @@ class LeaseClockTest {
     }
 
     @Test
-    void l7ARestartedAgentGoesOnWithBothDeadlinesAndForgetsWhatWasInFlight() {
+    void l7RestartKeepsDeadlinesAndDropsInFlightRenewals() {
         LeaseRecord written = peers(BEGUN, 11_000).record("boot", "/data");
         LeaseClock again = LeaseClock.resumed(RULES, written);
         assertThat(again.busUntil()).isEqualTo(13_000);

@@ -10,7 +10,7 @@ class StandingTest {
     private static final Standing AT_SEVEN = Standing.NEW.adopt(new Term(7), 12);
 
     @Test
-    void aPromotionBelowThePromisedTermIsRefused() {
+    void rejectsPromotionBelowPromisedTerm() {
         Standing promised = AT_SEVEN.promise(new Term(9));
         assertThat(promised.mayPromote(new Term(8))).isFalse();
         assertThat(promised.mayPromote(new Term(9))).isTrue();
@@ -18,7 +18,7 @@ class StandingTest {
     }
 
     @Test
-    void onlyATermAboveTheFenceLiftsIt() {
+    void onlyHigherTermLiftsFence() {
         Standing fenced = AT_SEVEN.fence(new Term(7));
         assertThat(fenced.mayWrite(new Term(7))).isFalse();
         assertThat(fenced.mayPromote(new Term(7))).isFalse();
@@ -26,7 +26,7 @@ class StandingTest {
     }
 
     @Test
-    void termsNeverShrink() {
+    void termsNeverDecrease() {
         Standing standing = AT_SEVEN.promise(new Term(9)).fence(new Term(7));
         assertThat(standing.promise(new Term(8)).promised()).isEqualTo(new Term(9));
         assertThat(standing.fence(new Term(3)).fenced()).isEqualTo(new Term(7));
@@ -34,14 +34,14 @@ class StandingTest {
     }
 
     @Test
-    void promisingTwiceIsPromisingOnce() {
+    void promiseIsIdempotent() {
         Standing promised = AT_SEVEN.promise(new Term(9));
         assertThat(promised.mayPromise(new Term(9))).isTrue();
         assertThat(promised.promise(new Term(9))).isEqualTo(promised);
     }
 
     @Test
-    void nobodyMayWriteUnderNoTerm() {
+    void rejectsWritesWithoutTerm() {
         assertThat(Standing.NEW.mayWrite(Term.NONE)).isFalse();
     }
 }

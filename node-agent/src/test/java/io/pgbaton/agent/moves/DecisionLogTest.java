@@ -24,43 +24,43 @@ class DecisionLogTest {
     }
 
     @Test
-    void aReaderMayBeginInTheMiddleOfTheLog() {
+    void canStartReadingMidLog() {
         assertThat(AT_THREE.view().version()).isEqualTo(3);
     }
 
     @Test
-    void theFirstOfTwoViewsBasedOnTheSameVersionWins() {
+    void firstViewBasedOnSameVersionWins() {
         DecisionLog both = AT_THREE.read(view(3, 4, 6, 2)).read(view(3, 4, 6, 3));
         assertThat(both.view().primary()).contains(new NodeId(2));
         assertThat(both.ignored()).isEqualTo(1);
     }
 
     @Test
-    void theDailyCopyOfTheViewInForceChangesNothing() {
+    void dailyRewriteOfViewChangesNothing() {
         assertThat(AT_THREE.read(view(2, 3, 5, 1)).view()).isEqualTo(AT_THREE.view());
     }
 
     @Test
-    void aViewOfAnOlderTermIsIgnored() {
+    void ignoresViewOfOlderTerm() {
         assertThat(AT_THREE.read(view(3, 4, 4, 2)).view()).isEqualTo(AT_THREE.view());
     }
 
     @Test
-    void aCommandThatIsNotBasedOnTheVersionInForceIsIgnored() {
+    void ignoresCommandBasedOnOldVersion() {
         Decision late = new Decision.Promote(Situations.CLUSTER, 2, new Term(5), Situations.ME, null);
         assertThat(AT_THREE.read(late).orders()).isEqualTo(Orders.NONE);
         assertThat(AT_THREE.read(late).ignored()).isEqualTo(1);
     }
 
     @Test
-    void aCommandForAnotherNodeOrClusterIsNotMine() {
+    void ignoresCommandForAnotherNodeOrCluster() {
         Decision other = new Decision.Promote(Situations.CLUSTER, 3, new Term(5), new NodeId(3), null);
         Decision foreign = new Decision.Promote(new ClusterId("billing"), 3, new Term(5), Situations.ME, null);
         assertThat(AT_THREE.read(other).read(foreign)).isEqualTo(AT_THREE);
     }
 
     @Test
-    void aCommandOutlivesANewVersionOfItsTermAndNoLonger() {
+    void commandSurvivesNewViewOnlyInSameTerm() {
         DecisionLog told =
                 AT_THREE.read(new Decision.Follow(Situations.CLUSTER, 3, new Term(5), Situations.ME, new NodeId(1)));
         assertThat(told.read(view(3, 4, 5, 1)).orders().pending(Decision.Follow.class))
@@ -70,7 +70,7 @@ class DecisionLogTest {
     }
 
     @Test
-    void aSwitchoverThatWasGivenUpStopsNobodyLater() {
+    void dropsFenceOfAbandonedSwitchover() {
         DecisionLog told = AT_THREE.read(new Decision.Fence(Situations.CLUSTER, 3, new Term(5), Situations.ME));
         assertThat(told.orders().pending(Decision.Fence.class)).isPresent();
         assertThat(told.read(view(3, 4, 5, 1)).orders().pending(Decision.Fence.class))
@@ -78,7 +78,7 @@ class DecisionLogTest {
     }
 
     @Test
-    void whatIsToBeDoneOnceIsDoneOnce() {
+    void runsServiceActionOnlyOnce() {
         Decision.Serve reload = new Decision.Serve(
                 Situations.CLUSTER,
                 3,
@@ -99,7 +99,7 @@ class DecisionLogTest {
     }
 
     @Test
-    void anElectionIsOpenOnlyWhileTheViewIsFreezing() {
+    void electionIsOpenOnlyInFreezingPhase() {
         Phase.Freezing freezing = new Phase.Freezing(new Term(6), Reason.PRIMARY_SILENT, false, null);
         DecisionLog open = AT_THREE.read(
                         new Decision.ViewChanged(Situations.view(4, 5, 1, freezing), 3, Reason.PRIMARY_SILENT, ""))
@@ -109,7 +109,7 @@ class DecisionLogTest {
     }
 
     @Test
-    void o4AFreezeOfAViewThatLostIsNoElection() {
+    void o4IgnoresFreezeOfLosingView() {
         Phase.Freezing freezing = new Phase.Freezing(new Term(6), Reason.PRIMARY_SILENT, false, null);
         Phase.Freezing loser = new Phase.Freezing(new Term(7), Reason.PRIMARY_SILENT, false, null);
         DecisionLog both = AT_THREE.read(
@@ -119,19 +119,19 @@ class DecisionLogTest {
                 .read(new Decision.Freeze(Situations.CLUSTER, 4, new Term(7), false));
         assertThat(both.orders().openElection())
                 .map(Decision.Freeze::term)
-                .as("whoever promised the loser's term could never promise the one that is open")
+                .as("a node that promised the losing view's term could never promise the open one")
                 .contains(new Term(6));
     }
 
     @Test
-    void aNodeTheViewDoesNotKnowStreamsFromThePrimary() {
+    void unregisteredNodeStreamsFromPrimary() {
         DecisionLog stranger =
                 DecisionLog.unread(Situations.CLUSTER, new NodeId(9)).read(view(2, 3, 5, 1));
         assertThat(stranger.upstream()).contains(new NodeId(1));
     }
 
     @Test
-    void l1cAClaimIsGoodOnlyForTheViewsPrimaryUnderItsTermAndWithNoElectionOpen() {
+    void l1cClaimIsValidOnlyForCurrentPrimaryAndTermWithoutElection() {
         assertThat(AT_THREE.upholds(claim(5, 1))).isTrue();
         assertThat(AT_THREE.upholds(claim(5, 2))).isFalse();
         assertThat(AT_THREE.upholds(claim(4, 1))).isFalse();
@@ -152,7 +152,7 @@ class DecisionLogTest {
     }
 
     @Test
-    void l1cAClaimChangesNothingOfTheView() {
+    void l1cClaimDoesNotChangeView() {
         assertThat(AT_THREE.read(claim(5, 1))).isEqualTo(AT_THREE);
     }
 

@@ -10,11 +10,11 @@ import io.pgbaton.contracts.report.Role;
 import io.pgbaton.contracts.report.ServerState;
 import org.junit.jupiter.api.Test;
 
-/// When a node has to give its terms up (rules L3, L4, L7, F8, F9, F10).
+/// Tests when a node must fence itself (rules L3, L4, L7, F8, F9, F10).
 class FenceRulesTest {
 
     @Test
-    void thePrimaryWhoseServerIsGoneGivesItsTermBack() {
+    void fencesPrimaryWhoseServerCrashed() {
         assertThat(Situations.atTerm(5)
                         .steady(5, 2)
                         .is(ServerState.CRASHED, Role.PRIMARY)
@@ -22,9 +22,9 @@ class FenceRulesTest {
                 .isEqualTo(new Move.Fence(new Term(5), Move.How.AT_ONCE, "the server is gone"));
     }
 
-    /// An agent that has not seen its server end does not know that it has.
+    /// An agent that never saw its server running cannot know that it has stopped.
     @Test
-    void aPrimaryWhoseFilesAreGoneWithItIsReleasedByWhoSawItRun() {
+    void fencesPrimaryWithMissingDataOnlyIfSeenRunning() {
         Situations steady = Situations.atTerm(5).steady(5, 2).leased(5, 2_000);
         assertThat(steady.is(ServerState.NO_DATA, Role.PRIMARY).next())
                 .isEqualTo(new Move.Fence(new Term(5), Move.How.AT_ONCE, "the server is gone"));
@@ -34,7 +34,7 @@ class FenceRulesTest {
     }
 
     @Test
-    void aHungPrimaryIsKilledAndReleased() {
+    void fencesHungPrimaryImmediately() {
         assertThat(Situations.atTerm(5)
                         .steady(5, 2)
                         .is(ServerState.HUNG, Role.PRIMARY)
@@ -46,7 +46,7 @@ class FenceRulesTest {
     }
 
     @Test
-    void aFencedServerThatSomebodyMadeWritableIsEndedAtOnce() {
+    void killsFencedServerThatBecameWritable() {
         Standing fenced = Standing.NEW.adopt(new Term(5), 1).fence(new Term(5));
         assertThat(Situations.atTerm(5)
                         .bound(fenced)
@@ -58,7 +58,7 @@ class FenceRulesTest {
     }
 
     @Test
-    void aWritableServerEndsWhenAnotherNodeIsPrimaryUnderANewerTerm() {
+    void fencesWritableServerWhenNewerPrimaryExists() {
         assertThat(Situations.atTerm(5)
                         .promoting(6, 1)
                         .is(ServerState.RUNNING, Role.PRIMARY)
@@ -68,7 +68,7 @@ class FenceRulesTest {
     }
 
     @Test
-    void anOldPrimaryThatWasAwayFencesItselfAndRejoins() {
+    void returningOldPrimaryFencesAndRejoins() {
         Situations back = Situations.atTerm(5).steady(6, 1).is(ServerState.CRASHED, Role.PRIMARY);
         assertThat(back.next()).isInstanceOf(Move.Fence.class);
         Standing fenced = Standing.NEW.adopt(new Term(5), 1).fence(new Term(5));
@@ -76,7 +76,7 @@ class FenceRulesTest {
     }
 
     @Test
-    void aRestartedPrimaryIsReadOnlyAndMarkedFenced() {
+    void fencesPrimaryThatRestartedAsStandby() {
         assertThat(Situations.atTerm(5)
                         .steady(5, 2)
                         .is(ServerState.RUNNING, Role.STANDBY)
@@ -86,7 +86,7 @@ class FenceRulesTest {
     }
 
     @Test
-    void f10ATermThatWasGivenAnewAndNotTakenUpIsGivenBackToAnElection() {
+    void f10FencesUnusedReaffirmedTermWhenElectionOpens() {
         Situations given = Situations.atTerm(5).reaffirmed(6);
         assertThat(given.is(ServerState.RUNNING, Role.STANDBY).next()).isNotInstanceOf(Move.Fence.class);
         Situations electing = given.elected(7);
@@ -106,17 +106,17 @@ class FenceRulesTest {
     }
 
     @Test
-    void f9ACandidateThatNeverPromotedPromisesTheNextTermAsAStandby() {
+    void f9UnpromotedCandidatePromisesNextTermAsStandby() {
         Situations electing = Situations.atTerm(5).promoting(6, 2).freezing(6, 2, 7);
         assertThat(electing.next()).isInstanceOf(Move.Freeze.class);
-        // unless its claim was good before its server went down
+        // unless its claim had already succeeded
         assertThat(electing.leased(6, 2_000).next())
                 .isInstanceOfSatisfying(
                         Move.Fence.class, fence -> assertThat(fence.term()).isEqualTo(new Term(6)));
     }
 
     @Test
-    void l3TheLeaseThatRunsOutEndsTheServerInWhateverStateItIs() {
+    void l3FencesOnLeaseExpiryInAnyServerState() {
         Situations due = Situations.atTerm(5).steady(5, 2).leased(5, Situations.RULES.actBefore());
         Move.Fence fence = new Move.Fence(new Term(5), Move.How.FAST, "the lease of term 5 ran out");
         assertThat(due.is(ServerState.RUNNING, Role.PRIMARY).next()).isEqualTo(fence);
@@ -129,7 +129,7 @@ class FenceRulesTest {
                         .is(ServerState.RUNNING, Role.PRIMARY)
                         .next())
                 .isInstanceOf(Move.Adopt.class);
-        // it slept past the deadline, or up to where the guard kills: no time is given
+        // past the deadline or inside the guard's margin, there is no time for a fast shutdown
         assertThat(due.leased(5, Situations.RULES.killBefore())
                         .is(ServerState.RUNNING, Role.PRIMARY)
                         .next())
@@ -137,14 +137,14 @@ class FenceRulesTest {
     }
 
     @Test
-    void l3AServerThatIsWritableWithoutALeaseIsFenced() {
+    void l3FencesWritableServerWithoutLease() {
         Situations writable = Situations.atTerm(5).steady(5, 2).is(ServerState.RUNNING, Role.PRIMARY);
         assertThat(writable.next())
                 .isEqualTo(new Move.Fence(new Term(5), Move.How.AT_ONCE, "the server is writable and holds no lease"));
     }
 
     @Test
-    void l3ThePromotionThatWasAskedForStaysPossibleWhenTheServerIsEndedForHavingNoLease() {
+    void l3FenceForMissingLeaseKeepsPendingPromotionPossible() {
         assertThat(Situations.atTerm(5)
                         .promoting(6, 2)
                         .promoteMe(6)
@@ -155,7 +155,7 @@ class FenceRulesTest {
     }
 
     @Test
-    void f9TheFirstPrimaryClaimsAsItIsUnlessAnElectionOpensBefore() {
+    void f9FirstPrimaryClaimsUnlessElectionOpensFirst() {
         Situations registered =
                 Situations.atTerm(0).promoting(1, 2).promoteMe(1).is(ServerState.RUNNING, Role.PRIMARY);
         assertThat(registered.next()).isInstanceOf(Move.Promote.class);
@@ -165,7 +165,7 @@ class FenceRulesTest {
     }
 
     @Test
-    void aSwitchoverEndsThePrimaryCleanlyAndOnce() {
+    void switchoverStopsPrimaryCleanlyOnce() {
         Situations asked = Situations.atTerm(5).steady(5, 2).leased(5, 2_000).is(ServerState.RUNNING, Role.PRIMARY);
         asked = asked.told(new Decision.Fence(Situations.CLUSTER, 1, new Term(5), Situations.ME));
         assertThat(asked.next())

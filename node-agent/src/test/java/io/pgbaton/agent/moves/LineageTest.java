@@ -17,26 +17,26 @@ import org.junit.jupiter.api.Test;
 class LineageTest {
 
     @Test
-    void aSeenPromotionIsRemembered() {
+    void recordsCompletedPromotion() {
         assertThat(promoted(2, 5).opened()).containsExactly(opened(2, 5));
         assertThat(promoted(2, 5).attempt()).isNull();
     }
 
     @Test
-    void aPromotionThatCrashedHalfWayCountsWhenItsTimelineIsOnDisk() {
+    void recordsInterruptedPromotionIfTimelineExists() {
         Lineage begun = promoted(2, 5).attempting(new Term(7), new Timeline(2));
         assertThat(begun.settled(new Timeline(3)).opened()).containsExactly(opened(2, 5), opened(3, 7));
         assertThat(begun.settled(new Timeline(2))).isEqualTo(promoted(2, 5));
     }
 
     @Test
-    void aSecondAttemptOfTheSameServerDoesNotForgetTheFirst() {
+    void secondAttemptKeepsFirst() {
         Lineage begun = Lineage.UNKNOWN.attempting(new Term(5), new Timeline(1));
         assertThat(begun.attempting(new Term(6), new Timeline(2)).opened()).containsExactly(opened(2, 5));
     }
 
     @Test
-    void anAttachedStandbyHasThePrimarysHistoryOnceItIsOnItsTimeline() {
+    void standbyAdoptsPrimaryHistoryOnSameTimeline() {
         ClusterView view = view(new Phase.Steady(), 3, opened(2, 4), opened(3, 6));
         assertThat(promoted(2, 5).attachedUnder(view, new Timeline(3)).opened())
                 .containsExactly(opened(2, 4), opened(3, 6));
@@ -44,14 +44,14 @@ class LineageTest {
     }
 
     @Test
-    void aViewThatIsNotSteadyNamesNobodysHistory() {
+    void ignoresHistoryOfUnsteadyView() {
         Phase promoting = new Phase.Promoting(null, Reason.PRIMARY_SILENT, null);
         assertThat(promoted(2, 5).attachedUnder(view(promoting, 2, opened(2, 4)), new Timeline(2)))
                 .isEqualTo(promoted(2, 5));
     }
 
     @Test
-    void r4TheSameNumberFromAnotherTermIsAnotherTimeline() {
+    void r4SameNumberFromAnotherTermIsDifferentTimeline() {
         assertThat(kinship(promoted(2, 5), opened(2, 6))).isEqualTo(other(2, 5));
         assertThat(kinship(promoted(2, 5), opened(3, 6))).isEqualTo(other(2, 5));
         assertThat(promoted(2, 5).isInDoubt(List.of(opened(2, 6)), Optional.empty()))
@@ -59,7 +59,7 @@ class LineageTest {
     }
 
     @Test
-    void r4AServerThatIsWritableOnATimelineNobodyHereOpenedWasPromotedByHand() {
+    void r4DetectsManualPromotion() {
         Lineage attached = Lineage.UNKNOWN.attachedUnder(view(new Phase.Steady(), 2, opened(2, 4)), new Timeline(2));
         assertThat(attached.writableOn(new Timeline(2))).isEqualTo(attached);
 
@@ -71,7 +71,7 @@ class LineageTest {
     }
 
     @Test
-    void aPromotionByThisAgentIsNotByHandAndOfAnUnknownPastNothingIsSaid() {
+    void ownPromotionOrUnknownHistoryIsNotManual() {
         Lineage begun = promoted(2, 5).attempting(new Term(7), new Timeline(2));
         assertThat(begun.writableOn(new Timeline(3))).isEqualTo(begun);
         assertThat(begun.settled(new Timeline(3)).writableOn(new Timeline(3)).opened())
@@ -80,14 +80,14 @@ class LineageTest {
     }
 
     @Test
-    void theSameOpeningIsTheSameTimeline() {
+    void sameNumberAndTermIsSameTimeline() {
         assertThat(kinship(promoted(2, 5), opened(2, 5), opened(3, 6))).isEqualTo(SAME);
         assertThat(promoted(2, 5).isInDoubt(List.of(opened(2, 5), opened(3, 6)), Optional.of(new Timeline(2))))
                 .isFalse();
     }
 
     @Test
-    void aTimelineTheOtherServerDoesNotHaveIsNoneOfTheSameNumber() {
+    void noConflictIfOtherServerLacksTimeline() {
         TimelineHistory without =
                 TimelineHistory.parse(new Timeline(3), "1\t0/5000000\tno recovery target specified\n");
         assertThat(promoted(2, 5).kinship(List.of(opened(3, 6)), history(2, "0/5000000"), without, true))
@@ -95,7 +95,7 @@ class LineageTest {
     }
 
     @Test
-    void nothingIsHeldAgainstATimelineTheClusterSaysNothingOf() {
+    void noConflictIfViewDoesNotListTimeline() {
         assertThat(kinship(promoted(2, 5))).isEqualTo(SAME);
         assertThat(promoted(3, 5)
                         .kinship(List.of(opened(2, 4)), history(3, "0/5000000"), history(3, "0/5000000"), true))
@@ -103,7 +103,7 @@ class LineageTest {
     }
 
     @Test
-    void r4WhatNobodySawOpenedIsToldApartByWhereItBeginsAndThenByWhatIsWritten() {
+    void r4ComparesUnrecordedTimelineByStartAndThenContent() {
         Lineage.Kinship begunElsewhere =
                 promoted(2, 5).kinship(List.of(opened(2, 5)), history(3, "0/6000000"), history(3, "0/7000000"), true);
         assertThat(begunElsewhere).isEqualTo(other(3, 0));
@@ -119,7 +119,7 @@ class LineageTest {
     }
 
     @Test
-    void r4OfAnUnknownPastNothingIsStrange() {
+    void r4UnknownHistoryIsNotSuspicious() {
         Lineage.Kinship unknown =
                 Lineage.UNKNOWN.kinship(List.of(opened(2, 4)), history(2, "0/5000000"), history(2, "0/5000000"), true);
         assertThat(unknown).isEqualTo(new Lineage.Kinship.Untold(opened(2, 0), false));
@@ -130,7 +130,7 @@ class LineageTest {
     }
 
     @Test
-    void r4WhatWasSeenIsComparedAllTheSameWhenItHasBeenSeenToFail() {
+    void r4ComparesRecordedTimelineAfterFailure() {
         Lineage.Kinship seen =
                 promoted(3, 6).kinship(List.of(opened(3, 6)), history(3, "0/6000000"), history(3, "0/6000000"), false);
         assertThat(seen).isEqualTo(new Lineage.Kinship.Untold(opened(3, 6), false));
@@ -143,7 +143,7 @@ class LineageTest {
         return new Lineage.Kinship.Other(opened(timeline, term));
     }
 
-    /// To a server on timeline 3 that has timeline 2 too, as this one has, from the same place on.
+    /// Compares with a server on timeline 3 whose timeline 2 starts at the same LSN.
     private static Lineage.Kinship kinship(Lineage own, ClusterView.Opened... known) {
         TimelineHistory theirs = TimelineHistory.parse(new Timeline(3), "1\t0/5000000\tno\n2\t0/6000000\tno\n");
         return own.kinship(List.of(known), history(2, "0/5000000"), theirs, true);

@@ -9,7 +9,7 @@ import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.Term;
 import org.junit.jupiter.api.Test;
 
-/// Node 2 is told to promote under term 6.
+/// Node 2 has received the command to promote in term 6.
 class PromotionStepTest {
 
     private static final PromotionStep.Progress NONE = PromotionStep.Progress.NONE;
@@ -35,7 +35,7 @@ class PromotionStepTest {
     }
 
     @Test
-    void f7TheWayIsAcceptClaimArmCallDone() {
+    void f7StepsAreAcceptClaimArmCallDone() {
         assertThat(next(NO_LEASE, NOW, NONE)).isEqualTo(new PromotionStep.Accept());
         assertThat(next(CANDIDATE, NOW, NONE)).isEqualTo(new PromotionStep.Claim());
         assertThat(next(CANDIDATE.claimSent("a", NOW), NOW + 1, NONE)).isEqualTo(new PromotionStep.Await());
@@ -47,7 +47,7 @@ class PromotionStepTest {
     }
 
     @Test
-    void f7APromotionBelowThePromiseOrTheFenceIsRefused() {
+    void f7RefusesPromotionBelowPromiseOrFence() {
         PromotionStep.Look promised = new PromotionStep.Look(CHOSEN, PROMISED.promise(new Term(7)), NO_LEASE, NOW);
         PromotionStep.Look fenced = new PromotionStep.Look(CHOSEN, PROMISED.fence(new Term(6)), NO_LEASE, NOW);
         assertThat(PromotionStep.next(command(false), promised, NONE)).isInstanceOf(PromotionStep.Refuse.class);
@@ -55,7 +55,7 @@ class PromotionStepTest {
     }
 
     @Test
-    void f5aTheTailIsFetchedBeforeTheLeaseBegins() {
+    void f5aFetchesTailBeforeLeaseStarts() {
         PromotionStep.Look look = new PromotionStep.Look(CHOSEN, PROMISED, NO_LEASE, NOW);
         assertThat(PromotionStep.next(command(true), look, NONE)).isInstanceOf(PromotionStep.FetchTail.class);
         assertThat(PromotionStep.next(command(true), look, NONE.withTail(false)))
@@ -63,7 +63,7 @@ class PromotionStepTest {
     }
 
     @Test
-    void f5aWhoCannotFetchARequiredTailGivesTheTermUp() {
+    void f5aAbandonsTermIfRequiredTailFails() {
         PromotionStep.Look look = new PromotionStep.Look(CHOSEN, PROMISED, NO_LEASE, NOW);
         Decision.Tail tail = new Decision.Tail(new NodeId(1), "http://h1", 2_000, true);
         Decision.Promote command = new Decision.Promote(Situations.CLUSTER, 1, new Term(6), Situations.ME, tail);
@@ -72,7 +72,7 @@ class PromotionStepTest {
     }
 
     @Test
-    void f9ANewerElectionEndsAPromotionAndFencesItOnceItsLeaseHasBegun() {
+    void f9NewerElectionAbortsPromotionAndFencesAfterClaim() {
         DecisionLog overtaken = Situations.atTerm(5)
                 .promoting(6, 2)
                 .promoteMe(6)
@@ -87,7 +87,7 @@ class PromotionStepTest {
     }
 
     @Test
-    void l6TheServerIsNotAskedOnceTheLeaseRunsOutAndEndedWhenItWas() {
+    void l6AbandonsPromotionWhenLeaseExpires() {
         long due = BEGUN.fenceAt();
         PromotionStep.Progress armed = NONE.armedFor(new Term(6));
         assertThat(next(BEGUN, due, armed)).isInstanceOf(PromotionStep.Abandon.class);
@@ -96,20 +96,20 @@ class PromotionStepTest {
     }
 
     @Test
-    void l1cWithoutAClaimReadBackNothingBegins() {
+    void l1cDoesNotPromoteWithoutConfirmedClaim() {
         LeaseClock claimed = CANDIDATE.claimSent("a", NOW);
         assertThat(next(claimed, NOW + Situations.RULES.claimPatience(), NONE)).isEqualTo(new PromotionStep.Claim());
         assertThat(next(claimed, NOW + 1, NONE.seen(false, true))).isInstanceOf(PromotionStep.Fail.class);
     }
 
     @Test
-    void f9APromotionThatTakesTooLongIsGivenUp() {
+    void f9AbandonsPromotionOnTimeout() {
         PromotionStep.Progress late = NONE.armedFor(new Term(6)).withCall().seen(false, true);
         assertThat(next(BEGUN, NOW + 9, late)).isInstanceOf(PromotionStep.Abandon.class);
     }
 
     @Test
-    void f10AHolderOnlyTakesItsNewTerm() {
+    void f10LeaseHolderOnlyAdoptsNewTerm() {
         LeaseClock holder = NO_LEASE.lead(new LeaseClock.Reign(new Term(5), 0, java.util.Set.of()), NOW - 100)
                 .claimSent("a", NOW - 100)
                 .claimRead("a", true, NOW - 90);

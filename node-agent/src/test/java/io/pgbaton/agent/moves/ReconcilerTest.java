@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class ReconcilerTest {
 
     @Test
-    void everyCommandOfTheFailoverServiceHasAMoveOfItsName() {
+    void everyCommandHasMatchingMove() {
         var moves = Arrays.stream(Move.class.getPermittedSubclasses())
                 .map(Class::getSimpleName)
                 .toList();
@@ -28,7 +28,7 @@ class ReconcilerTest {
     }
 
     @Test
-    void nothingIsDoneBeforeTheLogIsReadToItsEnd() {
+    void doesNothingUntilDecisionLogIsRead() {
         Situations unread = Situations.atTerm(4)
                 .steady(5, 1)
                 .is(ServerState.CRASHED, Role.PRIMARY)
@@ -37,7 +37,7 @@ class ReconcilerTest {
     }
 
     @Test
-    void aForeignDataDirectoryIsNeverTouched() {
+    void refusesForeignDataDirectory() {
         Situations foreign = Situations.atTerm(0)
                 .steady(5, 1)
                 .server(new MoveSituation.Server(
@@ -45,9 +45,9 @@ class ReconcilerTest {
         assertThat(foreign.next()).isInstanceOf(Move.Refuse.class);
     }
 
-    /// D2. What it has is not touched, whatever is asked of the node.
+    /// D2: a duplicate agent leaves its data directory alone, regardless of the commands for the node.
     @Test
-    void aSecondAgentOfANodeTouchesNothing() {
+    void duplicateAgentRefusesAllMoves() {
         MoveSituation.Past second = new MoveSituation.Past(true, false, 0, true, Long.MAX_VALUE, null, "copy");
         Situations copy = Situations.atTerm(0).inForce("own", 5, 1).past(second);
 
@@ -58,9 +58,9 @@ class ReconcilerTest {
                 .isNotInstanceOf(Move.Refuse.class);
     }
 
-    /// F8: a writable server that is nobody's is no reason to hold still.
+    /// F8: a duplicate agent must still prevent a second writable server.
     @Test
-    void aSecondAgentStillEndsAServerThatIsWritableBesideThePrimary() {
+    void duplicateAgentFencesWritableNonPrimary() {
         MoveSituation.Past second = new MoveSituation.Past(true, false, 0, true, Long.MAX_VALUE, null, "copy");
         Situations other = Situations.atTerm(0).inForce("own", 5, 1).past(second);
         Situations same = Situations.atTerm(0).inForce("own", 5, 2).past(second);
@@ -69,10 +69,10 @@ class ReconcilerTest {
         assertThat(same.is(ServerState.RUNNING, Role.PRIMARY).next()).isInstanceOf(Move.Refuse.class);
     }
 
-    /// D2, L1: `installation` was lost and `lease` was not. No service hears this agent, so nobody waits for its
-    /// lease.
+    /// D2, L1: the `installation` file was lost but `lease` was not. The services ignore this agent, so they would
+    /// not wait for its lease to expire.
     @Test
-    void aSecondAgentGivesUpTheLeaseItFound() {
+    void duplicateAgentReleasesInheritedLease() {
         MoveSituation.Past second = new MoveSituation.Past(true, false, 0, true, Long.MAX_VALUE, null, "copy");
         Situations holds =
                 Situations.atTerm(5).inForce("own", 5, 2).past(second).leased(5, 2_000);
@@ -80,9 +80,9 @@ class ReconcilerTest {
         assertThat(holds.is(ServerState.RUNNING, Role.PRIMARY).next()).isInstanceOf(Move.Fence.class);
     }
 
-    /// F3: a standby that streams from this server, which is none any more, would never promise another primary.
+    /// F3: a standby that keeps streaming from this former primary would never promise a new term.
     @Test
-    void aSecondAgentEndsTheServerThatAnElectionIsOpenAgainst() {
+    void duplicateAgentFencesFormerPrimaryDuringElection() {
         MoveSituation.Past second = new MoveSituation.Past(true, false, 0, true, Long.MAX_VALUE, null, "copy");
         Situations elected =
                 Situations.atTerm(0).inForce("own", 5, 2).past(second).electedAgain(6);
@@ -91,9 +91,10 @@ class ReconcilerTest {
         assertThat(elected.is(ServerState.STOPPED, Role.STANDBY).next()).isInstanceOf(Move.Refuse.class);
     }
 
-    /// F7, F3: its state directory is of before its promise, and it has granted the old primary its lease again.
+    /// F7, F3: the state directory predates the node's promise, and the node has granted the old primary's lease
+    /// again.
     @Test
-    void whoForgotItsPromiseIsPromotedOnlyWhenItsGrantHasRunOut() {
+    void nodeThatLostPromiseWaitsForGrantToExpire() {
         Situations chosen = Situations.atTerm(5).promoting(6, 2, 1).promoteMe(6);
 
         assertThat(chosen.granted().next()).isInstanceOf(Move.Stay.class);
@@ -105,7 +106,7 @@ class ReconcilerTest {
     }
 
     @Test
-    void aHungStandbyIsOnlyReported() {
+    void takesNoActionOnHungStandby() {
         assertThat(Situations.atTerm(5)
                         .steady(5, 1)
                         .is(ServerState.HUNG, Role.STANDBY)
@@ -114,12 +115,12 @@ class ReconcilerTest {
     }
 
     @Test
-    void anOperatorStopsAndRestartsAStandbyThatHangs() {
+    void operatorCanStopOrRestartHungStandby() {
         Situations hung = Situations.atTerm(5).steady(5, 1).is(ServerState.HUNG, Role.STANDBY);
         Decision.Stop stop =
                 new Decision.Stop(Situations.CLUSTER, hung.log().view().version(), new Term(5), Situations.ME);
         assertThat(hung.told(stop).next()).isInstanceOf(Move.Stop.class);
-        // it is at rest when no process is left, not when somebody has written that it should be
+        // the stop is complete only when no process is left, not when the flag has been stored
         Standing resting = hung.standing().rest(true);
         assertThat(hung.told(stop).bound(resting).next()).isInstanceOf(Move.Stop.class);
         assertThat(hung.told(serve(hung, ServiceAction.RESTART)).next()).isInstanceOf(Move.Serve.class);
@@ -127,7 +128,7 @@ class ReconcilerTest {
     }
 
     @Test
-    void aStandbyThatTurnsItsAgentAwayIsServedAndFollowsTheNewPrimary() {
+    void standbyThatRejectsAgentStillReloadsAndFollows() {
         MoveSituation.Upstream first = new MoveSituation.Upstream(new NodeId(1), false, 60_000);
         Situations away = Situations.atTerm(5)
                 .steady(5, 1)
@@ -147,7 +148,7 @@ class ReconcilerTest {
     }
 
     @Test
-    void aFencedPrimaryComesBackAsACandidateThatFollowsNobody() {
+    void fencedPrimaryRestartsAsCandidateWithoutUpstream() {
         Standing fenced = Standing.NEW.adopt(new Term(5), 1).fence(new Term(5));
         Situations down = Situations.atTerm(5).bound(fenced).steady(5, 2).is(ServerState.CRASHED, Role.PRIMARY);
         assertThat(down.next()).isEqualTo(new Move.Start(new Move.Nobody()));
@@ -157,7 +158,7 @@ class ReconcilerTest {
     }
 
     @Test
-    void aServerThatGaveItsTermUpStaysDownForAMomentWhileOthersElect() {
+    void fencedServerDelaysRestartDuringElection() {
         Standing fenced = Standing.NEW.adopt(new Term(5), 1).fence(new Term(5));
         Situations down = Situations.atTerm(5)
                 .bound(fenced)
@@ -174,7 +175,7 @@ class ReconcilerTest {
     }
 
     @Test
-    void theOnlyNodeThatCanBeChosenComesBackAtOnce() {
+    void onlyElectableNodeRestartsImmediately() {
         Standing fenced = Standing.NEW.adopt(new Term(5), 1).fence(new Term(5));
         Situations alone = Situations.atTerm(5)
                 .bound(fenced)
@@ -185,7 +186,7 @@ class ReconcilerTest {
     }
 
     @Test
-    void aHealthyPrimaryStaysAlsoWhileAnElectionIsOpen() {
+    void healthyPrimaryKeepsRunningDuringElection() {
         Situations healthy = Situations.atTerm(5)
                 .bound(Standing.NEW.adopt(new Term(5), 9))
                 .leased(5, 2_000)
@@ -198,7 +199,7 @@ class ReconcilerTest {
     }
 
     @Test
-    void aWritablePrimaryTakesItsNewTermWithoutARestart() {
+    void writablePrimaryAdoptsNewTermWithoutRestart() {
         assertThat(Situations.atTerm(5)
                         .leased(5, 2_000)
                         .promoting(6, 2)
@@ -209,16 +210,16 @@ class ReconcilerTest {
     }
 
     @Test
-    void aStandbyAnswersEachFreezeOnce() {
+    void standbyAnswersEachFreezeOnce() {
         Situations open = Situations.atTerm(5).freezing(5, 1, 6);
         assertThat(open.next()).isInstanceOf(Move.Freeze.class);
         Situations answered = open.past(new MoveSituation.Past(true, false, 1, true, Long.MAX_VALUE));
         assertThat(answered.next()).isInstanceOf(Move.Stay.class);
     }
 
-    /// F4, L2: nothing can be chosen here, and the old primary gets no grant from here any more.
+    /// F4, L2: this node cannot be a candidate, but its promise stops it from granting the old primary's lease.
     @Test
-    void aNodeWithoutAServerPromisesOnceItsGrantHasRunOut() {
+    void nodeWithoutServerPromisesAfterGrantExpires() {
         Situations open = Situations.atTerm(5).steady(5, 1).electedAgain(6);
         for (ServerState state : new ServerState[] {ServerState.NO_DATA, ServerState.CRASHED, ServerState.STARTING}) {
             Situations down = open.is(state, Role.STANDBY);
@@ -229,7 +230,7 @@ class ReconcilerTest {
     }
 
     @Test
-    void aRepeatedFreezeIsAnsweredAgainUnderTheSameTerm() {
+    void answersRepeatedFreezeOfSameTerm() {
         Situations answered = Situations.atTerm(5)
                 .bound(Standing.NEW.adopt(new Term(5), 1).promise(new Term(6)))
                 .past(new MoveSituation.Past(true, false, 1, true, Long.MAX_VALUE))
@@ -243,7 +244,7 @@ class ReconcilerTest {
         assertThat(repeated.past(new MoveSituation.Past(true, false, 2, true, Long.MAX_VALUE))
                         .next())
                 .isInstanceOf(Move.Stay.class);
-        // a newer version of the view that is still freezing, as when the old primary's release is learnt
+        // a newer view that is still freezing, for example after the old primary released its lease
         assertThat(repeated.past(new MoveSituation.Past(true, false, 2, true, Long.MAX_VALUE))
                         .freezing(5, 1, 6)
                         .next())
@@ -251,14 +252,14 @@ class ReconcilerTest {
     }
 
     @Test
-    void aStandbyThatPromisedMoreDoesNotAnswerAnOlderElection() {
+    void ignoresElectionBelowPromise() {
         Standing promised = Standing.NEW.adopt(new Term(5), 1).promise(new Term(8));
         assertThat(Situations.atTerm(5).bound(promised).freezing(5, 1, 6).next())
                 .isInstanceOf(Move.Stay.class);
     }
 
     @Test
-    void theChosenStandbyIsPromoted() {
+    void promotesSelectedStandby() {
         assertThat(Situations.atTerm(5)
                         .freezing(5, 1, 6)
                         .promoting(6, 2)
@@ -268,7 +269,7 @@ class ReconcilerTest {
     }
 
     @Test
-    void aPromotionBelowThePromiseChangesNothing() {
+    void ignoresPromotionBelowPromise() {
         Standing promised = Standing.NEW.adopt(new Term(5), 1).promise(new Term(8));
         assertThat(Situations.atTerm(5)
                         .bound(promised)
@@ -279,25 +280,25 @@ class ReconcilerTest {
     }
 
     @Test
-    void nobodyIsFollowedBeforeTheCandidateIsPrimary() {
+    void doesNotFollowCandidateBeforePromotion() {
         assertThat(Situations.atTerm(5).promoting(6, 1).next()).isInstanceOf(Move.Stay.class);
     }
 
     @Test
-    void aStandbyFollowsTheNewPrimaryFromTheViewAlone() {
+    void followsNewPrimaryWithoutCommand() {
         assertThat(Situations.atTerm(5).steady(6, 3).following(1, true, 0).next())
                 .isEqualTo(new Move.Follow(new NodeId(3)));
     }
 
     @Test
-    void anAttachedStandbyAdoptsTheTermAndStays() {
+    void attachedStandbyAdoptsTerm() {
         Situations attached = Situations.atTerm(5).steady(6, 3).following(3, true, 0);
         assertThat(attached.next()).isEqualTo(new Move.Adopt(new Term(6), 1));
         assertThat(attached.bound(Standing.NEW.adopt(new Term(6), 1)).next()).isInstanceOf(Move.Stay.class);
     }
 
     @Test
-    void aStandbyThatDoesNotAttachIsLookedInto() {
+    void rejoinsStandbyThatStaysDetached() {
         assertThat(Situations.atTerm(6).steady(6, 3).following(3, false, 1_000).next())
                 .isInstanceOf(Move.Stay.class);
         assertThat(Situations.atTerm(6).steady(6, 3).following(3, false, 60_000).next())
@@ -305,7 +306,7 @@ class ReconcilerTest {
     }
 
     @Test
-    void aPromotionThatIsAskedForAgainStillFetchesTheTail() {
+    void repeatedPromoteCommandKeepsTail() {
         Decision.Tail tail = new Decision.Tail(new NodeId(1), "http://h1", 2_000, true);
         Situations promoting = Situations.atTerm(5).promoting(6, 2);
         long version = promoting.log().view().version();
@@ -317,7 +318,7 @@ class ReconcilerTest {
     }
 
     @Test
-    void anOrderToRejoinIsDoneWithOnceTheNodeHasStreamed() {
+    void rejoinCommandIsCompleteOnceNodeHasStreamed() {
         Situations asked = Situations.atTerm(6).steady(6, 3).following(3, false, 100);
         asked = asked.told(new Decision.Rejoin(
                 Situations.CLUSTER, 1, new Term(6), Situations.ME, new Decision.Returning(new NodeId(3), true)));
@@ -326,7 +327,7 @@ class ReconcilerTest {
     }
 
     @Test
-    void aHalfRebuiltDirectoryIsNeverStarted() {
+    void neverStartsPartiallyRebuiltDirectory() {
         Situations half = Situations.atTerm(5)
                 .is(ServerState.STOPPED, Role.STANDBY)
                 .past(new MoveSituation.Past(true, true, 0, true, Long.MAX_VALUE));
@@ -335,7 +336,7 @@ class ReconcilerTest {
     }
 
     @Test
-    void aStoppedStandbyStaysStoppedUntilItIsStarted() {
+    void stoppedStandbyStaysStoppedUntilStarted() {
         Situations stopped = Situations.atTerm(5)
                 .steady(5, 1)
                 .told(new Decision.Stop(Situations.CLUSTER, 1, new Term(5), Situations.ME));
@@ -348,7 +349,7 @@ class ReconcilerTest {
     }
 
     @Test
-    void anEmptyDirectoryIsFilledOnlyWhenAsked() {
+    void clonesEmptyDirectoryOnlyOnRequest() {
         Situations empty = Situations.atTerm(0)
                 .steady(5, 1)
                 .server(new MoveSituation.Server(ServerState.NO_DATA, null, null, MoveSituation.Upstream.NONE));
@@ -357,9 +358,9 @@ class ReconcilerTest {
         assertThat(empty.told(clone).next()).isEqualTo(new Move.Clone(new NodeId(1), CloneOptions.NONE, null));
     }
 
-    /// What an operator empties to fill it in a way of his own is not filled by an order from last week.
+    /// An old command must not refill a directory that an operator has emptied for a manual restore.
     @Test
-    void anOrderToCloneIsCarriedOutOnce() {
+    void runsCloneCommandOnlyOnce() {
         RequestId first = new RequestId("r1");
         RequestId second = new RequestId("r2");
         Situations emptiedAgain = Situations.atTerm(0)
@@ -376,9 +377,9 @@ class ReconcilerTest {
         return new Decision.Clone(Situations.CLUSTER, 1, new Term(5), Situations.ME, new NodeId(1), null, request);
     }
 
-    /// `rejoin_by_clone` is about what is there: here nothing is.
+    /// `rejoin_by_clone` protects existing data, and there is none here.
     @Test
-    void aCloneThatWasCutShortBeginsAgainByItself() {
+    void restartsInterruptedCloneAutomatically() {
         Situations cut = Situations.atTerm(0)
                 .steady(5, 1)
                 .server(new MoveSituation.Server(ServerState.NO_DATA, null, null, MoveSituation.Upstream.NONE))
@@ -387,13 +388,13 @@ class ReconcilerTest {
     }
 
     @Test
-    void anUnregisteredServerThatIsDownStartsAsItWasSetUp() {
+    void startsUnregisteredServerAsConfigured() {
         assertThat(Situations.atTerm(0).is(ServerState.STOPPED, Role.PRIMARY).next())
                 .isEqualTo(new Move.Start(new Move.AsConfigured()));
     }
 
     @Test
-    void aWritableServerWithoutARegisteredPrimaryIsLeftAlone() {
+    void leavesWritableServerRunningBeforeRegistration() {
         assertThat(Situations.atTerm(0).is(ServerState.RUNNING, Role.PRIMARY).next())
                 .isInstanceOf(Move.Stay.class);
     }

@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
 
-/// Situations of node 2 in a cluster of three, told in a line each.
+/// A fluent builder for the state of node 2 in a three-node cluster.
 public record Situations(
         DecisionLog log,
         Standing standing,
@@ -75,7 +75,7 @@ public record Situations(
         return viewIs(term, primary, new Phase.Steady());
     }
 
-    /// The view names this installation of an agent for this node (rule D2).
+    /// The view registers this agent installation for the node (rule D2).
     Situations inForce(String installation, long term, int primary) {
         ClusterView all = view(1, term, primary, new Phase.Steady());
         List<ClusterView.Member> members = all.members().stream()
@@ -94,7 +94,7 @@ public record Situations(
         return told(new Decision.ViewChanged(named, 0, Reason.NODE_CHANGED, ""));
     }
 
-    /// This node is primary and the others cannot be chosen.
+    /// This node is the primary and no other node is electable.
     Situations alone(long term) {
         ClusterView all = view(1, term, ME.value(), new Phase.Steady());
         List<ClusterView.Member> members = all.members().stream()
@@ -111,7 +111,7 @@ public record Situations(
                 view(nextVersion(), term, ME.value(), new Phase.Promoting(ME, Reason.PRIMARY_CAME_BACK, null))));
     }
 
-    /// The election of `next` is opened against this node, which was primary on timeline 1.
+    /// The election of term `next` opens while this node is the primary on timeline 1.
     Situations elected(long next) {
         Phase phase = new Phase.Freezing(new Term(next), Reason.PRIMARY_SILENT, false, null);
         Situations opened =
@@ -119,7 +119,7 @@ public record Situations(
         return opened.told(new Decision.Freeze(CLUSTER, opened.log.view().version(), new Term(next), false));
     }
 
-    /// The same, with the members of the view in force.
+    /// Opens the election of term `next`, keeping the current view's members.
     Situations electedAgain(long next) {
         ClusterView all = log.view();
         Phase phase = new Phase.Freezing(new Term(next), Reason.PRIMARY_SILENT, false, null);
@@ -148,7 +148,7 @@ public record Situations(
         return viewIs(term, primary, new Phase.Promoting(new NodeId(former), Reason.FURTHEST_LSN, null));
     }
 
-    /// What this node has granted still binds it.
+    /// This node's last grant has not expired yet.
     Situations granted() {
         return new Situations(log, standing, new MoveSituation.Lease(lease.clock(), lease.now(), true), server, past);
     }
@@ -202,7 +202,7 @@ public record Situations(
                 past.caughtUp(), past.halfRebuilt(), past.answered(), past.cloneAllowed(), millisAgo));
     }
 
-    /// Holds the lease of `term` for `leftMillis` more, all of it by the bus.
+    /// This node holds the lease of `term` through Kafka for another `leftMillis`.
     Situations leased(long term, long leftMillis) {
         LeaseClock candidate =
                 LeaseClock.none(RULES).lead(new LeaseClock.Reign(new Term(term), 0, Set.of()), NOW - RULES.length());
@@ -215,7 +215,7 @@ public record Situations(
         return new Situations(log, standing, NO_LEASE, server, past);
     }
 
-    /// The view in force is adopted, by the lease too.
+    /// The node and its lease have adopted the current view.
     Situations adopted() {
         ClusterView view = log.view();
         LeaseClock leads = lease.clock().lead(LeaseClock.Reign.of(view, ME), lease.now());

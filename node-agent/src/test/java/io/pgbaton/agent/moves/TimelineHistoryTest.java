@@ -15,18 +15,18 @@ class TimelineHistoryTest {
             """);
 
     @Test
-    void aServerOnTheSameTimelineFollows() {
+    void sameTimelineHasNotDiverged() {
         assertThat(THIRD.divergence(new Timeline(3), Lsn.parse("0/9000000"))).isEmpty();
     }
 
     @Test
-    void aServerThatEndsBeforeTheForkFollows() {
+    void positionBeforeForkHasNotDiverged() {
         assertThat(THIRD.divergence(new Timeline(1), Lsn.parse("0/5000060"))).isEmpty();
         assertThat(THIRD.divergence(new Timeline(2), Lsn.parse("0/5FFFFFF"))).isEmpty();
     }
 
     @Test
-    void aServerBeyondTheForkHasDivergedByThatMuch() {
+    void measuresDivergenceBeyondFork() {
         assertThat(THIRD.divergence(new Timeline(1), Lsn.parse("0/5000160"))).hasValueSatisfying(divergence -> {
             assertThat(divergence.bytes()).isEqualTo(0x100);
             assertThat(divergence.fork()).contains(Lsn.parse("0/5000060"));
@@ -34,14 +34,14 @@ class TimelineHistoryTest {
     }
 
     @Test
-    void aTimelineBeginsWhereTheOneBeforeItEnded() {
+    void timelineStartsWherePreviousEnded() {
         assertThat(THIRD.beginOf(new Timeline(3))).contains(Lsn.parse("0/6000000"));
         assertThat(THIRD.beginOf(new Timeline(2))).contains(Lsn.parse("0/5000060"));
         assertThat(THIRD.beginOf(new Timeline(1))).isEmpty();
     }
 
     @Test
-    void aTimelineTheOtherNeverHadHasDiverged() {
+    void unknownTimelineHasDiverged() {
         assertThat(THIRD.divergence(new Timeline(4), Lsn.parse("0/1"))).isPresent();
     }
 }

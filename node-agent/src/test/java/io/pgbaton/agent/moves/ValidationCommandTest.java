@@ -11,7 +11,7 @@ import io.pgbaton.contracts.id.Term;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/// Node 1 is primary of three.
+/// Node 1 is the primary of three nodes.
 class ValidationCommandTest {
 
     private static final ClusterView VIEW = Situations.view(3, 5, 1, new Phase.Steady());
@@ -21,13 +21,13 @@ class ValidationCommandTest {
     }
 
     @Test
-    void repmgrsPlaceholdersAreFilledIn() {
+    void expandsRepmgrPlaceholders() {
         assertThat(filled("check %n '%a' %v/%u of %t")).isEqualTo("check 2 'n$2' 1/2 of 3");
         assertThat(filled("date +%%H; echo 100%")).isEqualTo("date +%H; echo 100%");
     }
 
     @Test
-    void onlyAnOperatorsElectionIsAskedFor() {
+    void onlySwitchoverElectionCountsAsRequested() {
         Phase.Switchover wish = new Phase.Switchover(new RequestId("r"), null);
         assertThat(ValidationCommand.isAskedFor(freezing(Reason.SWITCHOVER_REQUESTED, wish)))
                 .isTrue();

@@ -19,13 +19,13 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// A connection is refused, and a moment later the postmaster answers a ping. No real server can be held between the
-/// two.
+/// A connection is refused, and a moment later the postmaster responds to a ping. A real server cannot be held in
+/// that state, so this test uses a stub.
 class ObserverTest {
 
     @ParameterizedTest
     @CsvSource({"starting, STARTING, false", "ready, RUNNING, true"})
-    void aServerThatHasOnlyBegunToListenHasTurnedNobodyAway(
+    void refusalDuringStartupIsNotLoginRejection(
             String status, ServerState state, boolean turnedAway, @TempDir Path data) throws IOException {
         Path program = Files.copy(Path.of("/bin/sh"), data.resolve("postgres"), StandardCopyOption.COPY_ATTRIBUTES);
         Process postmaster = new ProcessBuilder(program.toString(), "-c", "read line")

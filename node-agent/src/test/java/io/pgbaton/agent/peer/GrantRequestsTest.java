@@ -9,13 +9,13 @@ import io.pgbaton.contracts.id.Term;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/// Who records requests and sends them again gets no grant by them.
+/// A replayed request does not obtain a grant.
 class GrantRequestsTest {
 
     private final GrantRequests requests = new GrantRequests();
 
     @Test
-    void eachRequestCountsOnceInWhateverOrderTheyCome() {
+    void acceptsEachRequestOnceInAnyOrder() {
         assertThat(isNew("a/3/h", 1)).isTrue();
         assertThat(isNew("a/3/h", 4)).isTrue();
         assertThat(isNew("a/3/h", 2)).isTrue();
@@ -28,13 +28,13 @@ class GrantRequestsTest {
     }
 
     @Test
-    void anEarlierRunOfTheAgentAsksNoMore() {
+    void rejectsRequestsFromEarlierIncarnation() {
         assertThat(isNew("a/3/h", 100)).isTrue();
         assertThat(isNew("a/4/h", 1)).isTrue();
         assertThat(isNew("a/3/h", 101)).isFalse();
-        // nor does one that says of no run, once a newer agent has spoken
+        // a request without an incarnation ID is also rejected once a newer agent has been seen
         assertThat(isNew(null, 0)).isFalse();
-        // a lost state directory begins anew
+        // a lost state directory results in a new installation
         assertThat(isNew("b/1/h", 1)).isTrue();
         assertThat(isNew("a/4/h", 1)).isFalse();
     }

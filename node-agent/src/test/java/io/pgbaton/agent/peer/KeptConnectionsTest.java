@@ -26,7 +26,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A primary asks for its lease several times a second.
+/// A primary requests grants several times a second, so connections must be reused.
 class KeptConnectionsTest {
 
     private static final Duration PATIENCE = Duration.ofSeconds(20);
@@ -51,7 +51,7 @@ class KeptConnectionsTest {
     }
 
     @Test
-    void aHandshakeIsMadeOnceForManyRequestsAndNoneIsSentInPlainText() throws IOException {
+    void reusesTlsConnectionAndRefusesPlainText() throws IOException {
         FleetCertificates fleet = FleetCertificates.in(folder, "prod");
         PeerHttp http = http(fleet.node("orders", 1));
         LiveCredentials other = new LiveCredentials(fleet.node("orders", 2));
@@ -67,7 +67,7 @@ class KeptConnectionsTest {
             }
             assertThat(connections).hasValue(1);
             assertThat(http.get(page, PATIENCE).status()).isEqualTo(200);
-            assertThat(connections).as("whether there is a way is tried anew").hasValueGreaterThan(1);
+            assertThat(connections).as("a connectivity check opens a new connection").hasValueGreaterThan(1);
 
             assertThatThrownBy(() -> http.get(new PeerHttp.Page(new NodeId(2), URI.create("http:" + place)), PATIENCE))
                     .hasMessageContaining("it speaks no TLS");
@@ -81,12 +81,12 @@ class KeptConnectionsTest {
                 connections.incrementAndGet();
                 Thread.ofVirtual().start(() -> answer(client));
             } catch (IOException e) {
-                // over
+                // the server socket was closed
             }
         }
     }
 
-    /// With what was sent, or nothing.
+    /// Responds with the request body.
     private static void answer(Socket client) {
         try (client;
                 BufferedReader in =
@@ -103,7 +103,7 @@ class KeptConnectionsTest {
                                 .getBytes(StandardCharsets.US_ASCII));
             }
         } catch (IOException e) {
-            // it hung up
+            // the client disconnected
         }
     }
 }

@@ -12,7 +12,7 @@ import io.pgbaton.contracts.id.RequestId;
 import io.pgbaton.contracts.id.Term;
 import org.junit.jupiter.api.Test;
 
-/// What the PgBouncer beside an agent does at each point of a switchover and of a failover to node 2.
+/// Tests what the agent does with PgBouncer in each phase of a switchover or failover to node 2.
 class PoolerPlanTest {
 
     private static final NodeId N2 = new NodeId(2);
@@ -35,7 +35,7 @@ class PoolerPlanTest {
     }
 
     @Test
-    void clientsAreHeldFromTheStopUntilSomebodyIsPrimary() {
+    void pausesClientsFromStopUntilPromotion() {
         assertThat(plan(new Phase.Stopping(SWITCHOVER), false, 0)).isEqualTo(HOLD);
         assertThat(plan(freezing(SWITCHOVER), true, 100)).isEqualTo(HOLD);
         assertThat(plan(new Phase.Promoting(N2, Reason.SWITCHOVER_REQUESTED, SWITCHOVER), true, 200))
@@ -44,7 +44,7 @@ class PoolerPlanTest {
     }
 
     @Test
-    void nobodyIsHeldForLongerThanClientsBear() {
+    void resumesClientsAfterMaximumPause() {
         long tooLong = PoolerPlan.LONGEST_HOLD_MILLIS + 1;
         assertThat(plan(freezing(SWITCHOVER), true, tooLong)).isEqualTo(THROUGH);
         assertThat(plan(new Phase.Stopping(SWITCHOVER), true, tooLong)).isEqualTo(THROUGH);
@@ -52,7 +52,7 @@ class PoolerPlanTest {
     }
 
     @Test
-    void nobodyIsHeldTwiceForOneSwitchover() {
+    void pausesOnlyOncePerSwitchover() {
         PoolerPlan.Done over = new PoolerPlan.Done(null, 0, REQUEST);
         assertThat(plan(new Phase.Stopping(SWITCHOVER), over)).isEqualTo(THROUGH);
         RequestId next = new RequestId("r2");
@@ -61,7 +61,7 @@ class PoolerPlanTest {
     }
 
     @Test
-    void aFailoverHoldsNobody() {
+    void doesNotPauseDuringFailover() {
         assertThat(plan(new Phase.Promoting(N2, Reason.PRIMARY_SILENT, null), false, 0))
                 .isEqualTo(STAY);
         assertThat(plan(freezing(SWITCHOVER), false, 0)).isEqualTo(STAY);
@@ -69,7 +69,7 @@ class PoolerPlanTest {
     }
 
     @Test
-    void withoutAPrimaryItStaysAsItIs() {
+    void doesNothingWithoutPrimary() {
         ClusterView none = ClusterView.empty(new ClusterId("orders"));
         assertThat(PoolerPlan.of(none, new PoolerPlan.Done(null, 0, null))).isEqualTo(STAY);
     }

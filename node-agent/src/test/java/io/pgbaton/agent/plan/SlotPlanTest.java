@@ -11,7 +11,7 @@ import io.pgbaton.contracts.id.Term;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// Node 1 is primary of three.
+/// Node 1 is the primary of three nodes.
 class SlotPlanTest {
 
     private static final ClusterView STEADY = Situations.view(3, 5, 1, new Phase.Steady());
@@ -22,13 +22,13 @@ class SlotPlanTest {
     }
 
     @Test
-    void r3ThePrimaryHoldsASlotForEachThatStreamsFromIt() {
+    void r3PrimaryKeepsSlotForEachStandby() {
         assertThat(SlotPlan.of(STEADY, PRIMARY, List.of(slot("repmgr_slot_2", true))))
                 .isEqualTo(new SlotPlan(List.of("repmgr_slot_3"), List.of()));
     }
 
     @Test
-    void r3SlotsOfDepartedNodesAreDroppedUnlessSomebodyUsesThem() {
+    void r3DropsInactiveSlotsOfRemovedNodes() {
         List<SlotPlan.Slot> there = List.of(
                 slot("repmgr_slot_2", false),
                 slot("repmgr_slot_3", false),
@@ -39,13 +39,13 @@ class SlotPlanTest {
     }
 
     @Test
-    void r3AStandbyHoldsNoneBackFromWhenItWasPrimary() {
+    void r3FormerPrimaryDropsItsSlots() {
         assertThat(SlotPlan.of(STEADY, new NodeId(2), List.of(slot("repmgr_slot_3", false))))
                 .isEqualTo(new SlotPlan(List.of(), List.of("repmgr_slot_3")));
     }
 
     @Test
-    void r3NothingChangesBetweenTwoPrimaries() {
+    void r3ChangesNothingDuringElection() {
         List<SlotPlan.Slot> there = List.of(slot("repmgr_slot_8", false));
         Phase.Freezing freezing = new Phase.Freezing(new Term(6), Reason.PRIMARY_SILENT, false, null);
         assertThat(SlotPlan.of(Situations.view(3, 5, 1, freezing), PRIMARY, there))

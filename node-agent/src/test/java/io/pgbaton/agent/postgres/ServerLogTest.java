@@ -17,7 +17,7 @@ class ServerLogTest {
     private static final Path DATA = Path.of("/data");
 
     @Test
-    void itIsWhereTheServerWrites(@TempDir Path directory) throws IOException {
+    void findsServerLogLocation(@TempDir Path directory) throws IOException {
         Path given = Files.writeString(directory.resolve("postgresql.log"), "LOG:  starting\n");
         assertThat(place(given)).isEqualTo(given.toString());
         assertThat(place(given, "-l", "/var/log/pg.log")).isEqualTo("/var/log/pg.log");
@@ -33,7 +33,7 @@ class ServerLogTest {
     }
 
     @Test
-    void itSaysWhyTheLastStartFailed(@TempDir Path directory) throws IOException {
+    void extractsLastStartupError(@TempDir Path directory) throws IOException {
         Path given = Files.writeString(directory.resolve("postgresql.log"), """
                 2026-12-18 05:16:48 UTC [7] LOG:  starting PostgreSQL 15.18 on x86_64-pc-linux-gnu
                 2026-12-18 05:16:48 UTC [7] FATAL:  could not load pg_hba.conf
@@ -53,7 +53,7 @@ class ServerLogTest {
     }
 
     @Test
-    void itMayBeLargerThanTheMemoryOfAnAgent(@TempDir Path directory) throws IOException {
+    void readsLogLargerThanHeap(@TempDir Path directory) throws IOException {
         Path given = directory.resolve("postgresql.log");
         try (RandomAccessFile log = new RandomAccessFile(given.toFile(), "rw")) {
             log.seek(3L << 30);

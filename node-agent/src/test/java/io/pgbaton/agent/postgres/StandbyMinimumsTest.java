@@ -15,9 +15,9 @@ import org.junit.jupiter.api.Test;
 
 class StandbyMinimumsTest {
 
-    /// As on Debian: there is no configuration in the data directory.
+    /// As on Debian, the configuration file is outside the data directory.
     @Test
-    void whatIsTooLowIsFoundWhereverTheConfigurationIs() throws IOException {
+    void findsLowSettingsInExternalConfigurationFile() throws IOException {
         try (PostgresServer server = PostgresServer.in(Folders.temporary("minimums"))) {
             server.initdb();
             Path inside = server.dataDirectory().resolve("postgresql.conf");

@@ -27,7 +27,7 @@ class MoveScopeTest {
             new DecisionLogState(DecisionLog.unread(new ClusterId("orders"), new NodeId(2)));
 
     @Test
-    void aMoveGivesWayWhileItWaitsForAServerThatDoesNotAnswer() throws ExecutionException, InterruptedException {
+    void electionInterruptsWaitForUnresponsiveServer() throws ExecutionException, InterruptedException {
         MoveScope scope = new MoveScope(decisions);
         CountDownLatch asked = new CountDownLatch(1);
         CountDownLatch never = new CountDownLatch(1);
@@ -54,12 +54,12 @@ class MoveScopeTest {
     }
 
     @Test
-    void anAnswerInTimeIsGiven() throws SQLException, IOException {
+    void returnsTimelyResult() throws SQLException, IOException {
         assertThat(new MoveScope(decisions).ask(() -> "77")).contains("77");
     }
 
     @Test
-    void aRefusalKeepsItsWords() {
+    void propagatesExceptionMessage() {
         assertThatThrownBy(() -> new MoveScope(decisions).ask(() -> {
                     throw new SQLException("Connection refused");
                 }))

@@ -1,4 +1,4 @@
-/// What every move works with: the server, the cluster, how long it may wait, and how it ended.
+/// Tests of the context in which moves run.
 @NullMarked
 package io.pgbaton.agent.act.context;
 

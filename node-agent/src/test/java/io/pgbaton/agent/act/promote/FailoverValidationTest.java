@@ -25,7 +25,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// `failover_validation_command` as a real process.
+/// Runs `failover_validation_command` as a real process.
 class FailoverValidationTest {
 
     @TempDir
@@ -63,7 +63,7 @@ class FailoverValidationTest {
     }
 
     @Test
-    void statusZeroAllowsAndIsNotAskedAgainInThisElection() throws IOException {
+    void exitStatusZeroAllowsAndIsCachedPerElection() throws IOException {
         Path ran = directory.resolve("ran");
         FailoverValidation validation = validation("echo %n %a >> " + ran, "5s");
         assertThat(validation.of(election)).isEqualTo(new FailoverValidation.Verdict.Allowed());
@@ -72,14 +72,14 @@ class FailoverValidationTest {
     }
 
     @Test
-    void anotherStatusRefusesInTheCommandsWords() throws IOException {
+    void nonZeroExitStatusRejectsWithCommandOutput() throws IOException {
         assertThat(validation("echo not in this rack; exit 3", "5s").of(election))
                 .isEqualTo(new FailoverValidation.Verdict.Refused(
                         "failover_validation_command ended with status 3: not in this rack"));
     }
 
     @Test
-    void aCommandThatDoesNotEndIsKilledWithWhatItStarted() throws IOException {
+    void killsCommandAndChildrenOnTimeout() throws IOException {
         Path pid = directory.resolve("pid");
         FailoverValidation.Verdict verdict =
                 validation("sleep 600 & echo $! > " + pid + "; wait", "300ms").of(election);
@@ -87,14 +87,14 @@ class FailoverValidationTest {
                 .isEqualTo(new FailoverValidation.Verdict.Refused(
                         "failover_validation_command did not end within 300 ms"));
         long child = Long.parseLong(Files.readString(pid).strip());
-        Awaitility.await("the end of the child")
+        Awaitility.await("the child process to exit")
                 .atMost(Duration.ofSeconds(10))
                 .until(() ->
                         ProcessHandle.of(child).filter(ProcessHandle::isAlive).isEmpty());
     }
 
     @Test
-    void anElectionThatIsOverIsNotWaitedFor() throws IOException {
+    void stopsWaitingWhenElectionEnds() throws IOException {
         FailoverValidation slow = validation("sleep 600", "60s");
         view(6, new Phase.Steady());
         assertThat(slow.of(election)).isEqualTo(new FailoverValidation.Verdict.Overtaken());

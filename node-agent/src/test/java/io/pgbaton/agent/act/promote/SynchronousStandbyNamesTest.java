@@ -22,14 +22,14 @@ class SynchronousStandbyNamesTest {
     private static final SynchronousStandbyNames RENAMED = new SynchronousStandbyNames(1, Map.of(N1, "alpha"));
 
     @Test
-    void aRenamedStandbyCountsUnderBothNamesUntilItIsAttachedUnderTheNewOne() {
+    void listsBothNamesUntilRenamedStandbyReconnects() {
         assertThat(RENAMED.since(ONE, Set.of("n1")::contains)).containsExactly("n1", "alpha");
         assertThat(RENAMED.since(ONE, Set.of()::contains)).containsExactly("n1", "alpha");
         assertThat(RENAMED.since(ONE, Set.of("alpha")::contains)).containsExactly("alpha");
     }
 
     @Test
-    void whereTwoHaveToConfirmNobodyCountsTwice() {
+    void neverListsStandbyTwiceWhenTwoAreRequired() {
         SynchronousStandbyNames before = new SynchronousStandbyNames(2, Map.of(N1, "n1", N2, "n2"));
         SynchronousStandbyNames after = new SynchronousStandbyNames(2, Map.of(N1, "alpha", N2, "n2"));
         assertThat(after.since(before, Set.of("n1", "n2")::contains)).containsExactlyInAnyOrder("n1", "n2");
@@ -37,15 +37,15 @@ class SynchronousStandbyNamesTest {
     }
 
     @Test
-    void aNameThatAnotherHasNowIsNobodysOldOne() {
+    void handlesSwappedNames() {
         SynchronousStandbyNames swapped = new SynchronousStandbyNames(1, Map.of(N1, "n2", N2, "n1"));
         SynchronousStandbyNames before = new SynchronousStandbyNames(1, Map.of(N1, "n1", N2, "n2"));
         assertThat(swapped.since(before, Set.of("n1", "n2")::contains)).containsExactlyInAnyOrder("n1", "n2");
     }
 
-    /// PostgreSQL takes `*` for everybody, in quotes, too.
+    /// PostgreSQL treats `*` as a wildcard even in quotes.
     @Test
-    void nobodyIsCalledEverybody() {
+    void neverWritesWildcardName() {
         NodeProfile profile = new NodeProfile(
                 "*",
                 NodeProfile.Kind.SERVER,

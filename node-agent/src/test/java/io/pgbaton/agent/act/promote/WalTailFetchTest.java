@@ -35,7 +35,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A candidate fetches the end of the log (rule F5a) from somebody who answers what he likes.
+/// A candidate fetches the remaining WAL (rule F5a) from a server that it cannot trust.
 class WalTailFetchTest {
 
     private static final String SECRET = "of this cluster and no other";
@@ -45,7 +45,7 @@ class WalTailFetchTest {
     private static final int ADDRESS_AT = 8;
     private static final int SEGMENT = 4 * PAGE;
     private static final short FORMAT = (short) 0xD110;
-    /// Where the candidate's own log ends.
+    /// The end of the candidate's own WAL.
     private static final int END = PAGE + 100;
 
     @TempDir
@@ -59,7 +59,7 @@ class WalTailFetchTest {
     }
 
     @Test
-    void aGenuineTailIsLaidBehindTheOwnLog() throws IOException {
+    void appendsValidTailToLocalWal() throws IOException {
         byte[] tail = tailOf(log());
 
         WalTailFetch.Rescued rescued = fetch(tail, query -> signed(SECRET, query, tail));
@@ -69,7 +69,7 @@ class WalTailFetchTest {
     }
 
     @Test
-    void nothingIsWrittenOfATailThatNoMemberHasSigned() throws IOException {
+    void writesNothingIfSignatureIsInvalid() throws IOException {
         byte[] tail = tailOf(log());
         byte[] changed = tail.clone();
         changed[0] = 'y';
@@ -77,13 +77,13 @@ class WalTailFetchTest {
         assertRefused(fetch(tail, _ -> Map.of()), NOT_SIGNED);
         assertRefused(fetch(tail, query -> signed("of some other cluster", query, tail)), NOT_SIGNED);
         assertRefused(fetch(changed, query -> signed(SECRET, query, tail)), NOT_SIGNED);
-        // the answer to an earlier request for the same
+        // a replayed response to an earlier request for the same position
         assertRefused(fetch(tail, _ -> signed(SECRET, WalTailRequest.query(position()), tail)), NOT_SIGNED);
     }
 
-    /// Only the last page is wrong: those before it are not written either.
+    /// Only the last page is invalid, but the earlier pages must not be written either.
     @Test
-    void nothingIsWrittenOfASignedTailThatIsNotOfThisLog() throws IOException {
+    void writesNothingIfSignedTailHasInvalidPage() throws IOException {
         byte[] misplaced = tailOf(log());
         misplaced[SEGMENT - PAGE - END + ADDRESS_AT] = 1;
         byte[] foreign = tailOf(log());
@@ -106,7 +106,7 @@ class WalTailFetchTest {
         assertThat(rescued.words()).contains(why);
     }
 
-    /// `headers` are made of the request's query.
+    /// `headers` maps the request's query string to the response headers.
     private WalTailFetch.Rescued fetch(byte[] tail, Function<String, Map<String, String>> headers) throws IOException {
         WebSite site = new WebSite() {
             @Override
@@ -160,7 +160,7 @@ class WalTailFetchTest {
         return new FreezeAnswer.Position(new Timeline(1), new Lsn(END), new Lsn(END));
     }
 
-    /// The candidate's segment: zeros behind its end.
+    /// The candidate's segment, padded with zeros after the end of its WAL.
     private static byte[] own() {
         return Arrays.copyOf(Arrays.copyOf(log(), END), SEGMENT);
     }

@@ -1,4 +1,4 @@
-/// Answers elections, and makes this server primary once it is chosen.
+/// Tests of elections and promotion.
 @NullMarked
 package io.pgbaton.agent.act.promote;
 

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class CloneMarkerTest {
 
     @Test
-    void optionsAreReadAsTheyWereWritten() throws IOException {
+    void optionsRoundTrip() throws IOException {
         CloneOptions options =
                 new CloneOptions(true, null, CloneOptions.ExternalFiles.PGDATA, CloneOptions.Tool.PGBACKREST);
 
@@ -18,7 +18,7 @@ class CloneMarkerTest {
     }
 
     @Test
-    void whatIsNoCloneOrCannotBeReadHasNone() {
+    void invalidOrNonCloneMarkerHasNoOptions() {
         assertThat(CloneMarker.read("rewind")).isEqualTo(CloneOptions.NONE);
         assertThat(CloneMarker.read("")).isEqualTo(CloneOptions.NONE);
         assertThat(CloneMarker.read("clone {half")).isEqualTo(CloneOptions.NONE);

@@ -26,7 +26,7 @@ class RejoinAttemptsTest {
     }
 
     @Test
-    void aBaseBackupCountsFromItsFirstBytesAlsoForTheNextAgent() {
+    void startedCloneCountsAcrossAgentRestarts() {
         trials().cloning();
         RejoinAttempts next = trials();
         assertThat(next.tried().clones()).isEqualTo(1);
@@ -38,7 +38,7 @@ class RejoinAttemptsTest {
     }
 
     @Test
-    void oneThatHadNotBegunDoesNotCount() {
+    void cloneThatNeverStartedDoesNotCount() {
         RejoinAttempts trials = trials();
         trials.broken(false, "no connection");
         assertThat(trials.tried()).isEqualTo(TriedRemedies.NOTHING);
@@ -46,7 +46,7 @@ class RejoinAttemptsTest {
     }
 
     @Test
-    void aNewTermOrANewRequestEndsThePauseAndOneThatWasHeededDoesNot() {
+    void newTermOrNewRequestEndsClonePause() {
         RejoinAttempts trials = trials();
         trials.askedAnew(ASKED);
         trials.cloning();
@@ -62,7 +62,7 @@ class RejoinAttemptsTest {
     }
 
     @Test
-    void whatStreamsHasNothingToRemember() {
+    void clearsAttemptsOnceStandbyStreams() {
         RejoinAttempts trials = trials();
         trials.cloned(TriedRemedies.NOTHING);
         trials.arrived();
@@ -70,9 +70,9 @@ class RejoinAttemptsTest {
         assertThat(state).isEmptyDirectory();
     }
 
-    /// The pause begins anew, and is no longer than usual.
+    /// The pause restarts, but is no longer than usual.
     @Test
-    void aClockThatWasSetBackMakesNoLongPause() throws IOException {
+    void clockSetBackDoesNotExtendPause() throws IOException {
         new TriedRemediesFile(state)
                 .write(new TriedRemediesFile.Entry(
                         new TriedRemedies("", 4),

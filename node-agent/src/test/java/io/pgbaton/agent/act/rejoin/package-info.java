@@ -1,4 +1,4 @@
-/// Makes this server a standby of another, and a standby again: follow, rewind, clone.
+/// Tests of following, rewinding and cloning.
 @NullMarked
 package io.pgbaton.agent.act.rejoin;
 

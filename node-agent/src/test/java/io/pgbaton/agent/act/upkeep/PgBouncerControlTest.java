@@ -28,7 +28,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A PgBouncer whose console answers, or does not.
+/// Uses a fake `psql` to simulate a PgBouncer console that sometimes does not respond.
 class PgBouncerControlTest {
 
     private static final ClusterId CLUSTER = new ClusterId("orders");
@@ -40,7 +40,7 @@ class PgBouncerControlTest {
     private final DecisionLogState book = new DecisionLogState(DecisionLog.unread(CLUSTER, PRIMARY));
 
     @Test
-    void clientsThatAConsoleMayHaveHeldAreLetThroughWhenItAnswersAgain() throws Exception {
+    void resumesClientsWhenConsoleRespondsAgain() throws Exception {
         Path psql = Files.writeString(directory.resolve("psql"), """
                 #!/bin/sh
                 cd '%s'

@@ -40,9 +40,9 @@ class ReplicationSettingsTest {
         return Conninfo.parse(String.valueOf(written)).get("application_name").orElse("");
     }
 
-    /// S3: node 3 was given the name of node 2 by mistake, and commits wait for n2.
+    /// S3: node 3 is misconfigured with the name of node 2, and commits wait for n2.
     @Test
-    void aStandbyAttachesUnderTheNameThatTheViewHasForIt() throws IOException {
+    void standbyConnectsWithNameFromView() throws IOException {
         NodeProfile profile = new NodeProfile(
                 "n3",
                 NodeProfile.Kind.SERVER,
@@ -54,7 +54,7 @@ class ReplicationSettingsTest {
 
         assertThat(attachedAs(view)).isEqualTo("n3");
         assertThat(attachedAs(ClusterView.empty(CLUSTER)))
-                .as("before it is a member, its own word")
+                .as("the configured name is used until the node is a member")
                 .isEqualTo("n2");
     }
 }

@@ -1,4 +1,4 @@
-/// What is kept right whatever move is made: settings, replication slots, PgBouncer.
+/// Tests of routine maintenance: settings, replication slots and PgBouncer.
 @NullMarked
 package io.pgbaton.agent.act.upkeep;
 

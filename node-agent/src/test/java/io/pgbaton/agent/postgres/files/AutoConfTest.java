@@ -36,7 +36,7 @@ class AutoConfTest {
     }
 
     @Test
-    void linesAreReadAsPostgresqlReadsThem() throws IOException {
+    void parsesLinesLikePostgres() throws IOException {
         Files.writeString(file, """
                 # recovery_target = 'no'
                 Recovery_Target_Time '2020-01-01'  # without an equals sign
@@ -51,7 +51,7 @@ class AutoConfTest {
     }
 
     @Test
-    void everyOtherLineStaysByteForByte() throws IOException {
+    void preservesOtherLinesByteForByte() throws IOException {
         byte[] latin = "other = 'Z\u00fcrich'\n".getBytes(StandardCharsets.ISO_8859_1);
         Files.write(file, latin);
         conf.set(Map.of("a", "Z\u00fcrich"));
@@ -61,7 +61,7 @@ class AutoConfTest {
     }
 
     @Test
-    void whateverIsSetIsReadBack() throws IOException {
+    void randomValuesRoundTrip() throws IOException {
         Random random = new Random(14);
         for (int round = 0; round < 300; round++) {
             StringBuilder value = new StringBuilder();
@@ -76,7 +76,7 @@ class AutoConfTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"a\nfsync = off", "a\rb", "a\0b"})
-    void noValueBeginsALineOfItsOwn(String value) throws IOException {
+    void rejectsValueWithLineBreakOrNul(String value) throws IOException {
         Files.writeString(file, "a = 1\n");
 
         assertThatThrownBy(() -> conf.set(Map.of("x", value)))
@@ -86,9 +86,9 @@ class AutoConfTest {
         assertThat(file).hasContent("a = 1");
     }
 
-    /// The value is seen as a server would have it that starts with this file.
+    /// Uses `postgres -C` to read the value as a starting server would.
     @Test
-    void postgresqlReadsWhatWasSet() throws IOException {
+    void postgresReadsWrittenValues() throws IOException {
         PostgresBinaries binaries = PostgresBinaries.find();
         Path data = Folders.temporary("autoconf");
         try {
@@ -110,7 +110,7 @@ class AutoConfTest {
         }
     }
 
-    /// Mostly what has a meaning in such a file; else any character but those that end a line.
+    /// Returns mostly characters that are special in this file format, and no line breaks.
     private static String anything(Random random) {
         StringBuilder value = new StringBuilder();
         for (int i = random.nextInt(40); i >= 0; i--) {

@@ -11,8 +11,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// What the files say of a server that does not run: whether its log is lost, so that it may be replaced without having
-/// been asked to start, and which timeline it was on.
+/// Tests what a stopped server's files reveal: its last timeline, and whether its WAL is lost, in which case it can
+/// be cloned again without an attempt to start it.
 class DataDirectoryTest {
 
     @TempDir
@@ -28,21 +28,21 @@ class DataDirectoryTest {
     }
 
     @Test
-    void itsLogIsGoneWithoutASegment() throws IOException {
+    void walIsLostWithoutSegments() throws IOException {
         Files.writeString(path.resolve("pg_wal/00000002.history"), "");
 
         assertThat(directory.logIsGone()).isTrue();
     }
 
     @Test
-    void itsLogIsThereWithOneSegment() throws IOException {
+    void walIsPresentWithOneSegment() throws IOException {
         Files.writeString(path.resolve("pg_wal/000000010000000000000003"), "");
 
         assertThat(directory.logIsGone()).isFalse();
     }
 
     @Test
-    void aLogOnAnotherFileSystemMayOnlyBeUnmounted() throws IOException {
+    void linkedWalDirectoryMayBeUnmounted() throws IOException {
         Files.delete(path.resolve("pg_wal/archive_status"));
         Files.delete(path.resolve("pg_wal"));
         Files.createSymbolicLink(path.resolve("pg_wal"), Files.createDirectory(path.resolve("mounted")));
@@ -51,15 +51,15 @@ class DataDirectoryTest {
     }
 
     @Test
-    void whereNoServerIsNoLogIsMissed() throws IOException {
+    void walIsNotLostWithoutDataDirectory() throws IOException {
         Files.delete(path.resolve("PG_VERSION"));
 
         assertThat(directory.logIsGone()).isFalse();
     }
 
-    /// R4: a base backup brings the history of another server.
+    /// R4: a base backup contains another server's history files.
     @Test
-    void theTimelineThatAServerLeftBehindIsTheHighestThereIsAHistoryOf() throws IOException {
+    void lastTimelineIsHighestHistoryFile() throws IOException {
         assertThat(directory.highestTimeline()).isEmpty();
         for (String file : List.of("00000002.history", "0000000A.history", "0000000B0000000000000001")) {
             Files.createFile(path.resolve("pg_wal").resolve(file));
@@ -72,7 +72,7 @@ class DataDirectoryTest {
     }
 
     @Test
-    void aHistoryFileIsKnownByItsName() {
+    void recognizesHistoryFileNames() {
         assertThat(DataDirectory.timelineOf(Path.of("pg_wal", DataDirectory.historyFile(new Timeline(26)))))
                 .contains(new Timeline(26));
         assertThat(DataDirectory.timelineOf(Path.of("0000001A0000000000000003")))
