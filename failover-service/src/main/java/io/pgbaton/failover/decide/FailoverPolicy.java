@@ -22,8 +22,8 @@ import io.pgbaton.failover.decide.state.DecisionTime;
 import io.pgbaton.failover.decide.state.FailoverRules;
 import io.pgbaton.failover.decide.state.Situation;
 
-/// Chooses what happens next to one cluster. It looks at what is known, never at what just happened: a lost or late
-/// event costs time, not sense, and a service that restarts in any phase goes on from it (rule O2).
+/// Decides the next step for one cluster. The decision depends only on the current state, never on the last event.
+/// A lost or late event therefore only delays it, and a restarted service can resume from any phase (rule O2).
 public final class FailoverPolicy {
 
     private final FailoverRules rules;
@@ -60,19 +60,19 @@ public final class FailoverPolicy {
         return draft.result();
     }
 
-    /// While the primary changes, requests wait, and are refused when that takes too long.
+    /// Requests wait while the primary changes, and are refused if that takes too long.
     private static void answerMeanwhile(Situation situation, DecisionBuilder draft) {
         if (!draft.hasChange()) {
             RequestIntake.answer(situation, draft);
         }
     }
 
-    /// What would happen if `node`, a member, died now; nothing is done.
+    /// Predicts what would happen if the member `node` failed now. Changes nothing.
     public WhatIf whatIf(ClusterState state, NodeId node, DecisionTime now) {
         return new WhatIfAnalysis(new Situation(state, rules, now)).ifDied(node);
     }
 
-    /// What would come of a request now; nothing is done.
+    /// Checks whether a request could be executed now. Changes nothing.
     public Feasibility check(ClusterState state, Request.Wish wish, DecisionTime now) {
         return new RequestCheck(new Situation(state, rules, now)).check(wish);
     }

@@ -26,24 +26,24 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
-/// What would happen if a node died now, together with its host. The state in which it is dead is made up; what
-/// follows from it is decided by the same code that decides in earnest.
+/// Predicts what would happen if a node and its host failed now. It builds a hypothetical state and runs the real
+/// decision code on it.
 record WhatIfAnalysis(Situation live) {
 
     WhatIf ifDied(NodeId node) {
         return switch (live.view().phase()) {
             case Phase.Steady _ -> live.view().isPrimary(node) ? primaryDied(node) : otherDied(node);
             case Phase.Unregistered _ -> nothing(node, Reason.NO_CANDIDATE, "the cluster has no primary yet");
-            case Phase.Stopping _ -> nothing(node, Reason.SWITCHOVER_REQUESTED, "a switchover is under way");
-            case Phase.Freezing freezing -> nothing(node, freezing.cause(), "an election is open already");
-            case Phase.Promoting promoting -> nothing(node, promoting.cause(), "a promotion is under way");
+            case Phase.Stopping _ -> nothing(node, Reason.SWITCHOVER_REQUESTED, "a switchover is in progress");
+            case Phase.Freezing freezing -> nothing(node, freezing.cause(), "an election is already open");
+            case Phase.Promoting promoting -> nothing(node, promoting.cause(), "a promotion is in progress");
             case Phase.Halted halted -> nothing(node, halted.reason(), "the cluster is halted: " + halted.advice());
         };
     }
 
     private WhatIf nothing(NodeId node, Reason reason, String blocker) {
         NodeId primary = live.view().reign().primary();
-        String summary = "nothing can be foretold: " + blocker;
+        String summary = "No prediction is possible: " + blocker;
         return new WhatIf(
                 live.view().cluster(),
                 node,
@@ -67,7 +67,7 @@ record WhatIfAnalysis(Situation live) {
         boolean failsOver = blockers.isEmpty();
         String summary = failsOver && chosen != null
                 ? live.name(chosen) + " would take over from " + live.name(node)
-                : "nobody would take over from " + live.name(node);
+                : "No standby would take over from " + live.name(node);
         return new WhatIf(
                 live.view().cluster(),
                 node,
@@ -77,7 +77,7 @@ record WhatIfAnalysis(Situation live) {
                 blockers);
     }
 
-    /// Nothing fails over, and there is one less for the next time.
+    /// The loss of a standby causes no failover, but leaves one candidate fewer for the next one.
     private WhatIf otherDied(NodeId node) {
         Explanation next = election(without(without(live, node), live.primary()));
         boolean counts =
@@ -87,10 +87,10 @@ record WhatIfAnalysis(Situation live) {
                 .filter(member -> !live.view().isPrimary(member.node()))
                 .count();
         String lost = counts
-                ? "; of " + electable + " nodes that may be promoted " + (electable - 1) + " would be left"
-                : "; it may not be promoted at the moment anyway";
+                ? "; " + (electable - 1) + " of " + electable + " electable standbys would remain"
+                : ", which is not electable at the moment";
         List<String> blockers = next.decided().change().chosen() == null
-                ? List.of("after it nobody could take over from " + live.primaryName() + ": "
+                ? List.of("no remaining standby could take over from " + live.primaryName() + ": "
                         + next.decided().reason().meaning())
                 : List.of();
         return new WhatIf(
@@ -106,7 +106,7 @@ record WhatIfAnalysis(Situation live) {
                 blockers);
     }
 
-    /// The same cluster, in which `node` has been silent for longer than a lease, and the bus has proved it.
+    /// Returns the same cluster with `node` silent for longer than a lease and the silence proven by a marker.
     private static Situation without(Situation situation, NodeId node) {
         MonotonicTime last = situation
                 .moment()
@@ -119,8 +119,8 @@ record WhatIfAnalysis(Situation live) {
                 situation.now());
     }
 
-    /// The election after the loss of the primary, at the moment when everybody who is heard has promised and nobody
-    /// else is waited for.
+    /// Simulates the election after the loss of the primary, at the point where every reporting node has promised
+    /// and all timeouts have expired.
     private static Explanation election(Situation dead) {
         Phase.Freezing freezing = new Phase.Freezing(dead.nextTerm(), Reason.PRIMARY_SILENT, false, null);
         ClusterView view = dead.view();
@@ -128,7 +128,7 @@ record WhatIfAnalysis(Situation live) {
                 view.cluster(), view.version() + 1, view.reign(), freezing, view.members(), view.policy());
         Duration election = dead.rules().timeouts().election();
         Duration lease = dead.rules().lease();
-        // a primary that is alone on its timeline is waited for as long as a lease, too
+        // the election also waits one lease for a primary that is alone on its timeline
         MonotonicTime opened = dead.moment().plus((election.compareTo(lease) > 0 ? election : lease).negated());
         // a grace period only delays the outcome
         MonotonicTime longAgo = dead.moment().plus(Duration.ofDays(-1));
@@ -143,7 +143,7 @@ record WhatIfAnalysis(Situation live) {
         Situation situation = new Situation(state, dead.rules(), dead.now());
         DecisionBuilder draft = new DecisionBuilder(situation);
         new WhileFreezing(situation, freezing, draft).decide();
-        return Objects.requireNonNull(draft.explained(), "an election that is due is decided, or refused");
+        return Objects.requireNonNull(draft.explained(), "an election whose timeouts have expired must end in a choice or a refusal");
     }
 
     private static ClusterEvidence promised(Situation dead, Phase.Freezing freezing) {

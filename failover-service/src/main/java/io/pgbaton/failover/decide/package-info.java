@@ -1,6 +1,7 @@
-/// Chooses what happens next to one cluster, and says what would happen if. Pure: same state, same moment, same
-/// decision; no clock, no I/O, no chance. Start at FailoverPolicy; the rooms below are used downwards only: phase,
-/// request, election, explain, membership, candidate, result, state.
+/// The decision logic for one cluster, with one `While...` class per phase, and the what-if analysis. The code is
+/// pure: it uses no clock, I/O or randomness, so the same state and time give the same decision. Start at
+/// `FailoverPolicy`. Each subpackage depends only on those after it: request, election, membership, candidate,
+/// state.
 @NullMarked
 package io.pgbaton.failover.decide;
 

@@ -16,8 +16,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.function.Function;
 
-/// Gives nodes their first credentials and renews those of all parts. Nobody logs in here: a join token, or a
-/// signature by the certificate that is to be renewed, says who asks.
+/// Issues the first credentials of a node and renews the credentials of all components. These routes need no login:
+/// the caller authenticates with a join token, or with a signature by the certificate that is being renewed.
 @Path("/api/v1")
 @RunOnVirtualThread
 public class CredentialsResource {
@@ -28,14 +28,15 @@ public class CredentialsResource {
         this.authority = authority;
     }
 
-    /// Whom the fleet trusts, and whom no more. No secret: a host that enrols compares it with its token.
+    /// Returns the trusted CAs and the revocations. They are public; an enrolling host verifies them against its
+    /// token.
     @GET
     @Path("/credentials/trust")
     public Response trust() {
         return answer(issuer -> new CredentialsIssuer.Issued(issuer.trusted()));
     }
 
-    /// Takes a [JoinRequest].
+    /// Accepts a [JoinRequest].
     @POST
     @Path("/credentials/join")
     @Consumes(MediaType.WILDCARD)
@@ -43,7 +44,7 @@ public class CredentialsResource {
         return read(body, JoinRequest.class, CredentialsIssuer::join);
     }
 
-    /// Takes a [RenewalRequest].
+    /// Accepts a [RenewalRequest].
     @POST
     @Path("/credentials/renew")
     @Consumes(MediaType.WILDCARD)
@@ -58,14 +59,14 @@ public class CredentialsResource {
     private <T> Response read(String body, Class<T> type, Question<T> question) {
         return JsonCodec.read(body.getBytes(StandardCharsets.UTF_8), type) instanceof JsonCodec.Known<T>(T record)
                 ? answer(issuer -> question.ask(issuer, record))
-                : error(Response.Status.BAD_REQUEST, "the body is no " + type.getSimpleName() + " of this version");
+                : error(Response.Status.BAD_REQUEST, "The request body is not a valid " + type.getSimpleName() + " for this version");
     }
 
     private Response answer(Function<CredentialsIssuer, CredentialsIssuer.Answer> question) {
         if (authority.issuer().isEmpty()) {
             return error(
                     Response.Status.NOT_FOUND,
-                    "this failover service issues no certificates: pgbaton.security.authority is not set here");
+                    "This failover service does not issue certificates: pgbaton.security.authority is not set");
         }
         try {
             return switch (question.apply(authority.issuer().get())) {

@@ -23,7 +23,7 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The authority of `pgbaton.security.authority`, where this instance has one.
+/// The CA in `pgbaton.security.authority`, if this instance has one.
 @ApplicationScoped
 class FleetAuthority {
 
@@ -46,12 +46,12 @@ class FleetAuthority {
         this.audience = audience;
     }
 
-    /// Who makes login tokens. Throws a [CredentialsProblem] when the authority's key is not here.
+    /// Returns the issuer of login tokens. Throws [CredentialsProblem] if the CA's key is not on this host.
     Optional<TokenIssuer> tokens() {
         return folder.map(files -> new TokenIssuer(Authority.open(files, clock)));
     }
 
-    /// Whether browsers reach a monitor of this fleet at `host`, as its certificate says.
+    /// Whether `host` is listed in the certificate of one of this fleet's monitors.
     boolean isMonitor(String host) {
         try {
             return folder.isPresent() && new KnownHosts(folder.get().hosts()).isOf(host, Identity.Kind.MONITOR);
@@ -81,12 +81,12 @@ class FleetAuthority {
         try {
             new IssuedCertificates(files).forgetEnded(clock.instant());
         } catch (CredentialsProblem e) {
-            LOG.warn("pgbaton.security.authority: {}", e.getMessage());
+            LOG.warn("Failed to remove expired certificates from pgbaton.security.authority: {}", e.getMessage());
         }
         while (!Thread.currentThread().isInterrupted()) {
             String problem = teller.look().orElse("");
             if (!problem.equals(last) && !problem.isEmpty()) {
-                LOG.warn("what is done with the authority is not told as events: {}", problem);
+                LOG.warn("Failed to publish the CA journal as events: {}", problem);
             }
             last = problem;
             try {

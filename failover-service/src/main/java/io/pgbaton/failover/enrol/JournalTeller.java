@@ -11,8 +11,8 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 
-/// Tells as events what stands in the authority's journal, each entry once, also across restarts: the command
-/// line that revokes and replaces keys reaches no bus. Used by one thread.
+/// Publishes each entry of the CA journal as an event, once, even across restarts. The CLI commands that revoke and
+/// rotate keys do not connect to Kafka themselves. Not thread-safe.
 final class JournalTeller {
 
     private static final long UNKNOWN = -1;
@@ -22,7 +22,7 @@ final class JournalTeller {
     private long told = UNKNOWN;
     private long written = UNKNOWN;
 
-    /// [io.pgbaton.service.AuditTrail#tell].
+    /// Implemented by [io.pgbaton.service.AuditTrail#tell].
     interface Audience {
         void tell(EventKind kind, ClusterId cluster, String details, Map<String, String> data);
     }
@@ -36,7 +36,8 @@ final class JournalTeller {
         return journal.folder().path().resolve("journal.told");
     }
 
-    /// Answers why it could not. On a full disk, where the place cannot be written, nothing is told again and again.
+    /// Publishes new entries and returns the error, if any. Entries are not repeated if the offset cannot be saved,
+    /// for example on a full disk.
     Optional<String> look() {
         try {
             if (told == UNKNOWN) {

@@ -24,8 +24,8 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// Gives who shows a person's certificate a login token with the same rights. A certificate proves something to whom it
-/// is shown, and to nobody who is told of it: the monitor, which asks other services for people, passes tokens on.
+/// Exchanges a user's client certificate for a login token with the same permissions. The monitor calls other
+/// services on behalf of users, and it can forward a token but not a client certificate.
 @Path("/api/v1")
 @RunOnVirtualThread
 public class TokenResource {
@@ -40,7 +40,7 @@ public class TokenResource {
         this.caller = caller;
     }
 
-    /// For programs: `{"token":"…","until":"…"}`.
+    /// Returns the token to an API client: `{"token":"…","until":"…"}`.
     @POST
     @Path("/credentials/token")
     @Consumes(MediaType.WILDCARD)
@@ -61,8 +61,8 @@ public class TokenResource {
                         .build());
     }
 
-    /// For browsers, which the monitor at `page` has sent, and which go back there and nowhere else. What stands behind
-    /// the `#` they keep to themselves.
+    /// Redirects a browser back to the monitor at `page`, and to no other site. The token is in the URL fragment,
+    /// which browsers do not send to servers.
     @GET
     @Path("/credentials/token")
     public Response back(@QueryParam("page") @Nullable String page) {
@@ -74,7 +74,7 @@ public class TokenResource {
         if (monitor.isEmpty()) {
             return Problem.of(
                             400,
-                            "page has to be the https:// address of a monitor of this fleet, by a name in its certificate"
+                            "The page parameter must be the https:// address of one of this fleet's monitors, with a host name from its certificate"
                                     + " (`pgbaton security issue service/monitor/NAME --hosts HOST`)")
                     .response();
         }
@@ -100,7 +100,7 @@ public class TokenResource {
         Optional<String> certificate = who.certificate();
         Duration left = Duration.between(Instant.now(), who.until());
         if (certificate.isEmpty() || !left.isPositive()) {
-            return Problem.of(403, "this is for who shows a person's certificate, and no other login beside it")
+            return Problem.of(403, "This route requires a user's client certificate and no other credentials")
                     .response();
         }
         try {
@@ -113,7 +113,7 @@ public class TokenResource {
                             left.compareTo(A_WORKING_DAY) < 0 ? left : A_WORKING_DAY)))
                     .orElseGet(() -> Problem.of(
                                     404,
-                                    "this failover service makes no tokens: pgbaton.security.authority is not set here")
+                                    "This failover service does not issue tokens: pgbaton.security.authority is not set")
                             .response());
         } catch (CredentialsProblem e) {
             return Problem.of(503, String.valueOf(e.getMessage())).response();

@@ -3,19 +3,19 @@ package io.pgbaton.failover.evidence;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.report.Marker;
 
-/// How far the proof of a node's silence has come (rule F2): a marker sent after the silence was complete, and read
-/// back with no heartbeat of the node before it.
+/// The progress of proving that a node is silent (rule F2). The proof is a marker that is sent after the silence
+/// timeout and read back with no heartbeat of the node before it.
 public sealed interface Barrier {
 
     record None() implements Barrier {}
 
-    /// `first` is the first marker of this silence, and `at` when the last one was sent: on a slow bus the first
-    /// may come back after another was sent, and proves the same.
+    /// `first` is the first marker for this silence, and `at` is when the last one was sent. If Kafka is slow, the
+    /// first marker may be read after another was sent, and is still a valid proof.
     record Sent(NodeId silent, Marker first, MonotonicTime at) implements Barrier {}
 
     record Passed(NodeId silent) implements Barrier {}
 
-    /// A heartbeat of the silent node starts the silence anew, so whatever was proven is void.
+    /// A heartbeat from the silent node restarts the silence and voids the proof.
     default Barrier heard(NodeId node) {
         return switch (this) {
             case None none -> none;
@@ -32,7 +32,7 @@ public sealed interface Barrier {
                 : new Sent(silent, marker, now);
     }
 
-    /// Whether this marker is one of this silence, and not of another one or of another service.
+    /// Whether this marker belongs to this silence and this service process.
     default boolean awaits(Marker marker) {
         return this instanceof Sent(NodeId _, Marker first, MonotonicTime _)
                 && marker.writer().equals(first.writer())

@@ -5,8 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Which runs of an agent have spoken under one node id. A restart brings a new boot id once; one that was left and
-/// comes back means that two agents speak under the same id.
+/// The agent processes that have reported under one node ID. A restart introduces a new boot ID once. If an earlier
+/// boot ID returns, two agents are using the same node ID.
 record BootHistory(
         @Nullable String current,
         List<String> former,
@@ -14,7 +14,7 @@ record BootHistory(
         @Nullable MonotonicTime lastReturn,
         @Nullable MonotonicTime changed) {
 
-    /// What a killed agent had sent may still arrive, but not for longer than its producer tried.
+    /// Records from a killed agent may still arrive, but only for as long as its producer retried.
     private static final Duration LATE = Duration.ofSeconds(2);
 
     /// Long enough for two agents at the slowest heartbeat interval to be seen alternating.
@@ -43,7 +43,7 @@ record BootHistory(
                 : new BootHistory(boot, kept, returns, lastReturn, now);
     }
 
-    /// Whether this is said by a run that has just been replaced: it arrived late, and is no news.
+    /// Whether a record from `boot` is a late one from a process that has just been replaced.
     boolean isLate(String boot, MonotonicTime now) {
         return former.contains(boot)
                 && returns == 0
@@ -51,7 +51,7 @@ record BootHistory(
                 && now.since(changed).compareTo(LATE) < 0;
     }
 
-    /// One return may be a record that was late; a second one within seconds is two agents.
+    /// One return may be a late record. A second return within seconds indicates two agents.
     boolean alternate(MonotonicTime now) {
         return returns >= 2 && recent(now);
     }

@@ -2,9 +2,9 @@ package io.pgbaton.failover.evidence;
 
 import java.time.Duration;
 
-/// When the last record of a cluster was read, whoever wrote it. A cluster whose agents speak is never still for
-/// long on a bus that works and is read: a stillness says that nobody could be heard, not that somebody is gone. So
-/// what ends it renews every lease (rules F2, O1): Kafka was away, or this service stood still.
+/// The time at which the last record of a cluster was read, from any writer. A long gap in all of a cluster's
+/// records means that Kafka was unavailable or this service stalled, not that a node failed. The end of such a gap
+/// therefore renews every lease (rules F2, O1).
 record BusActivity(MonotonicTime last, boolean ownMarker) {
 
     /// Three heartbeats of every node at the usual interval.

@@ -17,10 +17,11 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
-/// What is known of one cluster's nodes. `renewed` is when this service had caught up with the log: every lease
-/// counts as renewed then (rule O1), since nobody knows what happened while nobody read. `nodes` are in the
-/// order of their numbers, so that the same evidence has the same outcome in every process. `earlier` is how far their
-/// logs were before this service decided.
+/// The reports from one cluster's nodes.
+///
+/// `renewed` is when this service caught up with Kafka. Every lease is treated as renewed at that time, because
+/// earlier heartbeats may have been missed (rule O1). `nodes` is sorted by ID, so that every process reaches the
+/// same decision. `earlierPositions` are the WAL positions from before this instance took over.
 public record ClusterEvidence(
         Map<NodeId, NodeEvidence> nodes,
         Barrier barrier,
@@ -39,7 +40,7 @@ public record ClusterEvidence(
                 Map.of(), new Barrier.None(), renewed, new BusActivity(renewed, false), Map.of(), StoredViews.NONE);
     }
 
-    /// Starts every silence anew.
+    /// Restarts the silence of every node.
     public ClusterEvidence renewed(MonotonicTime now) {
         return new ClusterEvidence(nodes, new Barrier.None(), now, new BusActivity(now, false), earlier, storedViews);
     }
@@ -63,7 +64,7 @@ public record ClusterEvidence(
         return new ClusterEvidence(nodes, barrier, renewed, busActivity, earlier, views);
     }
 
-    /// Said before this service decided: no evidence of a node, but its log was as long as that.
+    /// Records only the WAL position of a heartbeat from before this instance took over.
     public ClusterEvidence saidBefore(Heartbeat heartbeat) {
         Heartbeat.Wal wal = heartbeat.server().wal();
         if (wal == null) {
@@ -74,12 +75,12 @@ public record ClusterEvidence(
         return new ClusterEvidence(nodes, barrier, renewed, busActivity, more, storedViews);
     }
 
-    /// The last position that `node` ever named, as far as this service has read.
+    /// Returns the last WAL position of `node` that this service has read.
     public Optional<Heartbeat.Wal> lastWal(NodeId node) {
         return of(node).heard().map(LastHeartbeat::wal).or(() -> Optional.ofNullable(earlier.get(node)));
     }
 
-    /// Only the run in force says that its node lives (rule D2).
+    /// Only a heartbeat from the current agent process shows that the node is alive (rule D2).
     private ClusterEvidence beaten(Heartbeat heartbeat, MonotonicTime now) {
         NodeId node = heartbeat.node();
         ClusterEvidence known = afterStillness(now);
@@ -89,7 +90,7 @@ public record ClusterEvidence(
         return withSecondAgent ? next.read(now) : next.spoken(node, now);
     }
 
-    /// Said under a node's id by an agent that is not in force for it: it shows that the bus works, and nothing else.
+    /// Records a report from an agent that is not registered for its node. It only shows that Kafka is working.
     public ClusterEvidence withSecondAgent(Report report, MonotonicTime now) {
         ClusterEvidence known = afterStillness(now);
         return switch (report) {
@@ -103,7 +104,7 @@ public record ClusterEvidence(
         };
     }
 
-    /// The view names another agent for `node` now.
+    /// Applies a view that registers a new agent for `node`.
     public ClusterEvidence replaced(NodeId node, MonotonicTime now) {
         return changed(node, evidence -> evidence.replaced(now));
     }
@@ -112,14 +113,13 @@ public record ClusterEvidence(
         return new ClusterEvidence(nodes, barrier, renewed, busActivity.read(now), earlier, storedViews);
     }
 
-    /// A claim that was read counts as a heartbeat (rule L1c): the silence starts anew, and what was proven is void.
+    /// A claim is treated as a heartbeat (rule L1c): it restarts the silence and voids its proof.
     public ClusterEvidence claimed(NodeId node, MonotonicTime now) {
         ClusterEvidence known = changed(node, evidence -> evidence.claiming(now));
         return new ClusterEvidence(known.nodes, barrier.heard(node), renewed, busActivity, earlier, storedViews);
     }
 
-    /// As if nothing had been read of `node` since `last`, and the bus had proven that; to think about, never to act
-    /// on.
+    /// Simulates a proven silence of `node` since `last`. For what-if analysis only.
     public ClusterEvidence silentSince(NodeId node, MonotonicTime last) {
         ClusterEvidence silent = changed(node, known -> known.silentSince(last));
         return new ClusterEvidence(silent.nodes, new Barrier.Passed(node), last, busActivity, earlier, storedViews);
@@ -129,8 +129,8 @@ public record ClusterEvidence(
         return busActivity.wasStill(now) ? renewed(now) : this;
     }
 
-    /// Its own marker ends a stillness only once: when it comes again and still nobody else speaks, the bus works
-    /// and they are gone.
+    /// The service's own marker ends a stall only once. If the next marker also arrives with no other record, Kafka
+    /// is working and the nodes are down.
     private ClusterEvidence with(Marker marker, MonotonicTime now) {
         if (!barrier.awaits(marker)) {
             return this;
@@ -162,7 +162,7 @@ public record ClusterEvidence(
         return known == null ? NodeEvidence.none(node) : known;
     }
 
-    /// How long nothing has been read of this node, by the moments of reading.
+    /// How long ago the last record of this node was read.
     public Duration silence(NodeId node, MonotonicTime now) {
         return now.since(of(node).lastSign()
                 .map(sign -> MonotonicTime.later(sign, renewed))
@@ -178,7 +178,7 @@ public record ClusterEvidence(
         return barrier instanceof Barrier.Passed(NodeId silent) && silent.equals(node);
     }
 
-    /// The highest term any of these nodes has bound itself to.
+    /// The highest term that any node has promised or fenced.
     public Term highestPromise() {
         return nodes.values().stream()
                 .flatMap(node -> node.heartbeat().stream())

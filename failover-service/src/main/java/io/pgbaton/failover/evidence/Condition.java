@@ -3,21 +3,21 @@ package io.pgbaton.failover.evidence;
 import io.pgbaton.contracts.report.Heartbeat;
 import io.pgbaton.contracts.report.Role;
 
-/// What a heartbeat amounts to, for a decision about its node.
+/// A node's condition, as derived from its heartbeat.
 public enum Condition {
     /// Running and out of recovery: a primary.
     WRITABLE,
-    /// A standby whose receiver streams.
+    /// A standby whose WAL receiver is streaming.
     STREAMING,
-    /// A running standby that receives nothing.
+    /// A running standby that is not streaming.
     DETACHED,
-    /// Starting, stopping or being rebuilt: its agent is at work, leave it alone.
+    /// Starting, stopping or being rebuilt. The service does not interfere with the agent.
     BUSY,
-    /// No process, or one that does not answer.
+    /// The server is not running or does not respond.
     DOWN,
     /// An empty data directory.
     EMPTY,
-    /// No server at all: it only observes.
+    /// A witness, which has no server.
     WITNESS;
 
     public static Condition of(Heartbeat heartbeat) {

@@ -7,8 +7,8 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// The latest heartbeat of a node, when it was read, and since when the node has been in the condition it tells.
-/// `wal` is the last position it ever named: a server that is gone names none.
+/// A node's latest heartbeat, the time at which it was read, and how long the node has been in that condition.
+/// `wal` is the last position that the node reported, since a stopped server reports none.
 public record LastHeartbeat(
         Heartbeat heartbeat,
         MonotonicTime at,
@@ -17,7 +17,7 @@ public record LastHeartbeat(
         Heartbeat.@Nullable Wal wal,
         WriteHistory writes) {
 
-    /// No `hang_timeout` is nearly as long; a number beyond must not overflow.
+    /// Far above any `hang_timeout`. Larger values are clamped to prevent an overflow.
     private static final long LONGEST_WAIT_MILLIS = 3_600_000;
 
     static LastHeartbeat first(Heartbeat heartbeat, MonotonicTime now) {
@@ -38,22 +38,23 @@ public record LastHeartbeat(
                 writes.then(heartbeat, next, now));
     }
 
-    /// With the last position that was named before, as long as it names none itself.
+    /// Uses the position `before` if this heartbeat has none.
     LastHeartbeat knowing(Heartbeat.@Nullable Wal before) {
         return wal == null ? new LastHeartbeat(heartbeat, at, condition, since, before, writes) : this;
     }
 
-    /// Something was read of the node, but nothing newer: only its silence starts anew.
+    /// Restarts the node's silence without changing its reported state.
     LastHeartbeat again(MonotonicTime now) {
         return new LastHeartbeat(heartbeat, now, condition, since, wal, writes);
     }
 
-    /// For how long the node has been in this condition, as far as was heard.
+    /// How long the node has been in this condition, according to its heartbeats.
     public Duration lasted(MonotonicTime now) {
         return now.since(since);
     }
 
-    /// Up to when its server is known to have been as it says: an agent speaks on while it waits for an answer.
+    /// When the server last confirmed the reported state. An agent keeps sending heartbeats while it waits for the
+    /// server.
     public MonotonicTime answeredAt() {
         return answeredAt(heartbeat, at);
     }

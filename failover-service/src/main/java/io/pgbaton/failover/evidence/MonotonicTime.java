@@ -2,8 +2,7 @@ package io.pgbaton.failover.evidence;
 
 import java.time.Duration;
 
-/// A reading of this process's monotonic clock. Leases are counted between moments, never between wall clocks,
-/// which may jump.
+/// A reading of this process's monotonic clock. Leases are measured on this clock, because the wall clock can jump.
 public record MonotonicTime(long nanos) implements Comparable<MonotonicTime> {
 
     public Duration since(MonotonicTime earlier) {
@@ -20,7 +19,7 @@ public record MonotonicTime(long nanos) implements Comparable<MonotonicTime> {
 
     @Override
     public int compareTo(MonotonicTime other) {
-        // nanoTime may overflow: only the difference has a sign that means something
+        // nanoTime may overflow, so only the sign of the difference is meaningful
         return Long.signum(nanos - other.nanos);
     }
 }

@@ -14,7 +14,7 @@ import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// What is known of one node first-hand.
+/// The reports from one node.
 public record NodeEvidence(
         NodeId node,
         @Nullable LastHeartbeat lastHeard,
@@ -24,7 +24,7 @@ public record NodeEvidence(
         @Nullable MonotonicTime lastClaim,
         @Nullable SecondAgent secondAgent) {
 
-    /// A host that was started again has been silent for longer; one that was cloned from a running host has not.
+    /// A rebooted host is silent for longer than this. A host that was cloned from a running host is not.
     private static final Duration REPLACED_AFTER = Duration.ofSeconds(3);
 
     static NodeEvidence none(NodeId node) {
@@ -46,7 +46,8 @@ public record NodeEvidence(
                 node, next, said, lastAnswer, boots.heard(heartbeat.beat().boot(), now), lastClaim, secondAgent);
     }
 
-    /// Another run, of another host or installation, while this one is still to be heard again: it is no successor.
+    /// Whether `boot` belongs to another host or installation while the current agent may still be running. Such an
+    /// agent is not a successor.
     private static boolean isElsewhere(String boot, LastHeartbeat heard, MonotonicTime now) {
         Heartbeat.Beat last = heard.heartbeat().beat();
         Duration patience = Duration.ofMillis(6L * Math.clamp(last.intervalMillis(), 0, 10_000));
@@ -56,7 +57,7 @@ public record NodeEvidence(
                 && now.since(heard.at()).compareTo(longest) < 0;
     }
 
-    /// The run in force says who the node is; before anybody spoke, whoever does.
+    /// Accepts the description from the current agent process, or from any process before the first heartbeat.
     NodeEvidence with(NodeDescribed described, MonotonicTime now) {
         String boot = described.boot();
         if (lastHeard != null && isElsewhere(boot, lastHeard, now)) {
@@ -65,7 +66,7 @@ public record NodeEvidence(
         return new NodeEvidence(node, lastHeard, described, lastAnswer, boots, lastClaim, secondAgent);
     }
 
-    /// Said by an agent that is not in force for this node (rule D2): it is remembered, and nothing else.
+    /// Records a report from an agent that is not registered for this node (rule D2). It has no other effect.
     NodeEvidence withSecondAgent(Heartbeat heartbeat, MonotonicTime now) {
         return new NodeEvidence(
                 node, lastHeard, said, lastAnswer, boots, lastClaim, SecondAgent.speaking(secondAgent, heartbeat, now));
@@ -82,7 +83,7 @@ public record NodeEvidence(
                 SecondAgent.describing(secondAgent, described, now));
     }
 
-    /// The second agent is in force from now on, and what it said last is what is known of the node.
+    /// Makes the second agent the current one. Its last reports become the node's state.
     NodeEvidence replaced(MonotonicTime now) {
         if (secondAgent == null || secondAgent.heartbeat() == null) {
             return this;
@@ -92,7 +93,7 @@ public record NodeEvidence(
         return new NodeEvidence(node, heard, secondAgent.said(), null, BootHistory.NONE, lastClaim, null);
     }
 
-    /// It said in the decision log that it lives, and nothing of its server.
+    /// A claim in the decision log shows that the agent is alive, but not the state of its server.
     NodeEvidence claiming(MonotonicTime now) {
         return new NodeEvidence(node, lastHeard, said, lastAnswer, boots, now, secondAgent);
     }
@@ -102,7 +103,7 @@ public record NodeEvidence(
                 node, lastHeard == null ? null : lastHeard.again(last), said, lastAnswer, boots, null, secondAgent);
     }
 
-    /// When anything was last read of it.
+    /// When the last heartbeat or claim was read.
     Optional<MonotonicTime> lastSign() {
         Optional<MonotonicTime> beat = heard().map(LastHeartbeat::at);
         Optional<MonotonicTime> claim = Optional.ofNullable(lastClaim);
@@ -116,7 +117,7 @@ public record NodeEvidence(
         return new NodeEvidence(node, lastHeard, said, next, boots, lastClaim, secondAgent);
     }
 
-    /// A record delivered twice or late, of the same run of the agent.
+    /// Detects a duplicate or out-of-order record from the same agent process.
     private static boolean isOlder(Heartbeat heartbeat, Heartbeat known) {
         return heartbeat.beat().boot().equals(known.beat().boot())
                 && heartbeat.beat().sequence() <= known.beat().sequence();
@@ -130,7 +131,7 @@ public record NodeEvidence(
         return heard().map(LastHeartbeat::heartbeat);
     }
 
-    /// Its postmaster lives and answers nobody: it can be ended, and nothing else be done with it.
+    /// Whether the postmaster is running but does not respond. It can only be killed.
     public boolean hangs() {
         return heartbeat()
                 .filter(heartbeat -> heartbeat.server().state() == ServerState.HUNG)
@@ -141,12 +142,12 @@ public record NodeEvidence(
         return Optional.ofNullable(said).map(NodeDescribed::profile);
     }
 
-    /// How ready its server is to change its role, within the last ten seconds.
+    /// The server's readiness for a role change, at most ten seconds old.
     public Optional<Readiness> readiness() {
         return Optional.ofNullable(said).map(NodeDescribed::readiness);
     }
 
-    /// Its PgBouncer, when it drives one.
+    /// The PgBouncer that the agent manages, if any.
     public Optional<NodeDescribed.Pooler> pooler() {
         return Optional.ofNullable(said).map(NodeDescribed::pooler);
     }
@@ -159,19 +160,19 @@ public record NodeEvidence(
         return lastHeard != null && lastHeard.condition() == condition;
     }
 
-    /// What it answered to the freeze of exactly this term.
+    /// Returns the response to the freeze of exactly this term.
     public Optional<FreezeAnswer> answerTo(Term term) {
         return answeredTo(term).map(ReceivedAnswer::last);
     }
 
-    /// The same, with when that was.
+    /// As [#answerTo], with the time at which it was read.
     public Optional<ReceivedAnswer> answeredTo(Term term) {
         return Optional.ofNullable(lastAnswer)
                 .filter(answered -> answered.last().term().equals(term));
     }
 
-    /// Whether it has promised any term above this one, in an answer or, while its server is down, in a heartbeat: it
-    /// grants nothing to who leads under it (rule L2).
+    /// Whether the node has promised a term above `term`, in a response or, while its server is down, in a
+    /// heartbeat. It then grants nothing to the primary of `term` (rule L2).
     public boolean hasPromisedAbove(Term term) {
         boolean answered = lastAnswer != null
                 && lastAnswer.last().position() != null
@@ -182,17 +183,17 @@ public record NodeEvidence(
                         .isPresent();
     }
 
-    /// A second agent that speaks under this node's id of late, and is not in force.
+    /// Returns an unregistered agent that has recently reported under this node's ID.
     public Optional<SecondAgent> secondAgentNow(MonotonicTime now) {
         return Optional.ofNullable(secondAgent).filter(second -> second.speaks(now));
     }
 
-    /// Another run of its agent than at `moment` speaks for it.
+    /// Whether the agent process has changed since `moment`.
     public boolean hasNewAgentSince(MonotonicTime moment) {
         return boots.changed() != null && boots.changed().compareTo(moment) > 0;
     }
 
-    /// Two agents speak under this node's id: nothing said under it can be believed.
+    /// Whether two agents use this node ID. No report under that ID can then be trusted.
     public boolean isDuplicate(MonotonicTime now) {
         return boots.alternate(now);
     }

@@ -7,12 +7,12 @@ import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// A second agent under a node's id, beside the one in force (rule D2): what it says is heard and believed of nobody.
-/// `at` is when it spoke last.
+/// An agent that reports under a node's ID in addition to the registered one (rule D2). Its reports are recorded
+/// but not trusted. `at` is the time of its last report.
 public record SecondAgent(
         @Nullable Heartbeat heartbeat, @Nullable NodeDescribed said, MonotonicTime at) {
 
-    /// Two agents that take turns in speaking, at the slowest interval.
+    /// Long enough for two agents that alternate at the slowest heartbeat interval.
     private static final Duration MEMORY = Duration.ofSeconds(10);
 
     static SecondAgent speaking(@Nullable SecondAgent before, Heartbeat heartbeat, MonotonicTime now) {
@@ -23,12 +23,12 @@ public record SecondAgent(
         return new SecondAgent(before == null ? null : before.heartbeat, described, now);
     }
 
-    /// Whether it has spoken of late.
+    /// Whether it has reported recently.
     public boolean speaks(MonotonicTime now) {
         return now.since(at).compareTo(MEMORY) < 0;
     }
 
-    /// Who it says it is, once it has spoken and described itself as one run.
+    /// Its profile, once the same process has sent both a heartbeat and a description.
     public Optional<NodeProfile> profile() {
         return Optional.ofNullable(said)
                 .filter(described -> heartbeat != null

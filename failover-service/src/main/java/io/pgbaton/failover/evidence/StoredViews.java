@@ -13,8 +13,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The copies of a cluster's view that exist while the decision log has none (rule O6): the agents' offers, and
-/// the view that this service had read before it reopened the log.
+/// The copies of a cluster's view that exist while the decision log has none (rule O6): the agents' offers, and the
+/// view that this service had read before it reopened the decision log.
 public record StoredViews(
         Map<NodeId, Offer> offers, @Nullable ClusterView recalled) {
 

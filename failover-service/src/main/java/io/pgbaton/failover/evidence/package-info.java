@@ -1,5 +1,5 @@
-/// Folds what agents report into what is known of each cluster, and since when. Pure: time comes in with each
-/// report.
+/// Accumulates the agents' reports into the known state of each cluster. The code is pure: the time is passed in
+/// with each report.
 @NullMarked
 package io.pgbaton.failover.evidence;
 

@@ -3,7 +3,7 @@ package io.pgbaton.failover.http;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// A size as people write it: `1048576`, `16MiB`, `2 GiB`.
+/// Parses a size such as `1048576`, `16MiB` or `2 GiB`.
 final class ByteSize {
 
     private static final Pattern WRITTEN =
@@ -16,7 +16,7 @@ final class ByteSize {
         Matcher matcher = WRITTEN.matcher(text.strip());
         if (!matcher.matches()) {
             throw new IllegalArgumentException(
-                    setting + " is \"" + text + "\": write bytes, or a number with KiB, MiB, GiB or TiB");
+                    setting + " is \"" + text + "\": use a number of bytes, or a number with KiB, MiB, GiB or TiB");
         }
         int power = matcher.group(2).isEmpty()
                 ? 0

@@ -7,8 +7,8 @@ import org.eclipse.microprofile.health.HealthCheckResponse;
 import org.eclipse.microprofile.health.HealthCheckResponseBuilder;
 import org.eclipse.microprofile.health.Readiness;
 
-/// Ready when it has read the logs to their end and can write, and every partition has somebody who decides. What is
-/// wrong with the bus is told also while it is ready.
+/// Reports ready when the service has caught up with Kafka, can write, and every partition has an owner. The
+/// response lists Kafka problems even when the service is ready.
 @Readiness
 @ApplicationScoped
 class DecisionLogReadiness implements HealthCheck {

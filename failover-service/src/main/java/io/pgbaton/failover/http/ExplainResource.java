@@ -15,8 +15,8 @@ import java.time.InstantSource;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Says why decisions fell as they did, and what the next one would be.
-/// Its root is that of the other resources: a longer one would hide their paths below it.
+/// Serves the explanations of past decisions and the what-if analysis. It has the same root path as the other
+/// resources, because a longer one would hide their routes.
 @Path("/api/v1")
 @RunOnVirtualThread
 public class ExplainResource {
@@ -28,7 +28,7 @@ public class ExplainResource {
         this.service = service;
     }
 
-    /// Newest first; any instance knows them.
+    /// Returns the explanations, newest first. Every instance has them.
     @GET
     @Path("/clusters/{cluster}/explanations")
     public Response explanations(@PathParam("cluster") String name) {
@@ -50,7 +50,8 @@ public class ExplainResource {
         }
     }
 
-    /// Only the owner hears the nodes: any other instance sends the client on to the next address.
+    /// Only the cluster's owner reads its heartbeats. Other instances return 503, so that the client tries the next
+    /// address.
     @GET
     @Path("/clusters/{cluster}/what-if")
     public Response whatIf(@PathParam("cluster") String name, @QueryParam("node") @Nullable String number) {
@@ -67,7 +68,7 @@ public class ExplainResource {
             if (!service.thread().owns(cluster)) {
                 return JsonResponses.error(
                         Response.Status.SERVICE_UNAVAILABLE,
-                        "another instance decides for cluster \"" + cluster + "\": ask that one");
+                        "Another failover service instance owns cluster \"" + cluster + "\". Send the request to that instance.");
             }
             return whatIf(state.get(), node);
         } catch (IllegalArgumentException e) {
@@ -78,7 +79,7 @@ public class ExplainResource {
     private Response whatIf(ClusterState state, NodeId node) {
         if (state.view().member(node).isEmpty()) {
             return JsonResponses.error(
-                    Response.Status.NOT_FOUND, "cluster \"" + state.view().cluster() + "\" has no node " + node);
+                    Response.Status.NOT_FOUND, "Cluster \"" + state.view().cluster() + "\" has no node " + node);
         }
         DecisionTime now = new DecisionTime(new MonotonicTime(System.nanoTime()), clock.instant());
         return JsonResponses.json(Response.Status.OK, service.policy().whatIf(state, node, now));
@@ -86,7 +87,7 @@ public class ExplainResource {
 
     private static NodeId nodeOf(@Nullable String number) {
         if (number == null || !number.matches("[0-9]{1,9}")) {
-            throw new IllegalArgumentException("node says which one, by its number: what-if?node=1");
+            throw new IllegalArgumentException("The node parameter must be a node ID, as in what-if?node=1");
         }
         return new NodeId(Integer.parseInt(number));
     }

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 
-/// The settings of this service, as `pgbaton.…`.
+/// The failover service's settings, under the prefix `pgbaton`.
 @ConfigMapping(prefix = "pgbaton")
 interface FailoverConfig {
 
@@ -25,7 +25,7 @@ interface FailoverConfig {
 
     Topics topics();
 
-    /// Read where all services have it; it stands here since a setting that no mapping names is refused.
+    /// Read by the shared HTTP code. It is declared here because unmapped settings are rejected.
     Http http();
 
     Failover failover();
@@ -33,30 +33,30 @@ interface FailoverConfig {
     Traces traces();
 
     interface Traces {
-        /// OpenTelemetry's collector, `http://HOST:4318`; without it there are no traces.
+        /// The address of the OpenTelemetry collector, as `http://HOST:4318`. Tracing is disabled if it is not set.
         Optional<String> endpoint();
 
-        /// What each request to it has, such as `authorization`.
+        /// HTTP headers to send to the collector, such as `authorization`.
         Map<String, String> headers();
     }
 
     interface Http {
-        /// Names that others know this service by.
+        /// The host names under which clients reach this service.
         Optional<List<String>> hosts();
     }
 
     interface Topics {
-        /// Only for topics that do not exist yet: the count is fixed for their life.
+        /// The partition count of new topics. It does not change existing topics.
         @WithDefault("24")
         int partitions();
 
-        /// For topics that do not exist yet. The default is 3, or the size of a smaller Kafka cluster.
+        /// The replication factor of new topics. The default is 3, or the size of a smaller Kafka cluster.
         @WithName("replication-factor")
         OptionalInt replicationFactor();
     }
 
     interface Failover {
-        /// A primary silent for longer has lost the right to write; the agents need the same value.
+        /// How long a primary may accept writes without a lease renewal. The agents must use the same value.
         @WithDefault("3s")
         Duration lease();
 
@@ -66,79 +66,82 @@ interface FailoverConfig {
         @WithDefault("30s")
         Duration leaseGrace();
 
-        /// How far two monotonic clocks may run apart: 0.01 is one percent.
+        /// The maximum relative drift between two monotonic clocks. 0.01 is one percent.
         @WithDefault("0.01")
         double drift();
 
-        /// Waited for standbys that do not answer, when one does.
+        /// How long an election waits for the remaining standbys when at least one has responded.
         @WithName("election-timeout")
         @WithDefault("500ms")
         Duration electionTimeout();
 
+        /// How long a candidate has to become primary before a new election opens.
         @WithName("promotion-timeout")
         @WithDefault("30s")
         Duration promotionTimeout();
 
-        /// For the primary to stop cleanly.
+        /// How long a switchover waits for the primary to shut down cleanly.
         @WithName("switchover-timeout")
         @WithDefault("60s")
         Duration switchoverTimeout();
 
-        /// A standby further behind is not promoted by itself.
+        /// A standby with more lag than this is not promoted automatically.
         @WithName("maximum-lag")
         @WithDefault("16MiB")
         String maximumLag();
 
-        /// A second failover by itself within this needs an acknowledgement.
+        /// A second automatic failover within this interval requires an acknowledgment.
         @WithName("minimum-failover-interval")
         @WithDefault("10m")
         Duration minimumFailoverInterval();
 
-        /// Whether it does so also without one when the primary has fallen silent, host and all.
+        /// Whether to fail over within `minimum-failover-interval`, without an acknowledgment, if the primary's
+        /// whole host has gone silent.
         @WithName("failover-when-primary-gone")
         @WithDefault("false")
         boolean failoverWhenPrimaryGone();
 
-        /// A switchover that is not forced is refused while more segments wait to be archived,
+        /// A switchover is refused, unless forced, while more WAL segments than this are waiting to be archived.
         @WithName("switchover-archive-ready")
         @WithDefault("128")
         long switchoverArchiveReady();
 
-        /// or a transaction of the primary is older,
+        /// A switchover is refused, unless forced, while a transaction on the primary is older than this.
         @WithName("switchover-oldest-transaction")
         @WithDefault("60s")
         Duration switchoverOldestTransaction();
 
-        /// or the new primary has less room for its log.
+        /// A switchover is refused, unless forced, if the new primary has less free disk space for WAL than this.
         @WithName("switchover-spare-wal")
         @WithDefault("256MiB")
         String switchoverSpareWal();
 
+        /// How long the chosen standby may spend fetching the WAL tail from the old primary's host.
         @WithName("tail-rescue-timeout")
         @WithDefault("2s")
         Duration tailRescueTimeout();
 
-        /// What happens when the end of a crashed primary's log cannot be fetched from its host: the standby is
-        /// promoted without, or the old primary is started again and chosen.
+        /// What to do when the WAL tail of a crashed primary cannot be fetched from its host: `promote` the standby
+        /// without it, or `restart` the old primary and choose it again.
         @WithName("on-server-crash")
         @WithDefault("promote")
         FailoverRules.OnServerCrash onServerCrash();
 
-        /// Whether commits wait for standbys: `off` leaves `synchronous_standby_names` alone.
+        /// Whether commits wait for standbys. With `off`, pgbaton does not change `synchronous_standby_names`.
         @WithName("synchronous-mode")
         @WithDefault("off")
         SynchronousRules.Mode synchronousMode();
 
-        /// How many have to confirm a commit.
+        /// The number of standbys that must confirm a commit.
         @WithName("synchronous-standbys")
         @WithDefault("1")
         int synchronousStandbys();
 
-        /// By the cluster's name.
+        /// Per-cluster overrides, by cluster name.
         Map<String, OwnSettings> clusters();
     }
 
-    /// What one cluster has otherwise than the rest.
+    /// The settings that can be overridden for one cluster.
     interface OwnSettings {
         @WithName("synchronous-mode")
         Optional<SynchronousRules.Mode> synchronousMode();

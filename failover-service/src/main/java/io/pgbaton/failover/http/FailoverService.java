@@ -29,14 +29,14 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Starts the deciding thread with the process and ends it with it.
+/// Starts and stops the decision thread with the application.
 @ApplicationScoped
 class FailoverService implements CommandLabels {
 
     private static final Logger LOG = LoggerFactory.getLogger(FailoverService.class);
     private static final String KAFKA = "pgbaton.kafka.";
     private static final int START_SECONDS = 3;
-    /// So often that what is done often is compiled, too.
+    /// Enough rounds for the JIT to compile the frequently used code.
     private static final int REHEARSALS = 5;
 
     private final BusAddress bus;
@@ -111,7 +111,8 @@ class FailoverService implements CommandLabels {
         Thread.ofPlatform().daemon().name("pgbaton-rehearsal").start(this::rehearse);
     }
 
-    /// When the start is over, or does not come to its end for want of a bus. With pauses: decisions come first.
+    /// Runs once the service is ready, or after a few seconds if Kafka is unavailable. It pauses between rounds, so
+    /// that real decisions take priority.
     private void rehearse() {
         RegistryMeters nobodys = new RegistryMeters(new SimpleMeterRegistry(), _ -> {});
         try {
@@ -126,7 +127,7 @@ class FailoverService implements CommandLabels {
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         } catch (RuntimeException e) {
-            LOG.warn("the rehearsal after the start failed, so the first failover is slower: {}", e.toString());
+            LOG.warn("Failed to warm up the decision code, so the first failover may be slower: {}", e.toString());
         }
     }
 
@@ -135,7 +136,7 @@ class FailoverService implements CommandLabels {
         traces.ifPresent(TraceExport::close);
     }
 
-    /// What is unsafe about how this service is set up, a line for each thing.
+    /// Returns one line for each insecure aspect of this service's configuration.
     List<String> warnings() {
         return Stream.concat(
                         bus.warning(KAFKA).stream(),
@@ -143,7 +144,7 @@ class FailoverService implements CommandLabels {
                 .toList();
     }
 
-    /// None while the log is being read: it has those of old, too.
+    /// Returns no labels until the service has caught up, because the decision log also contains outdated ones.
     @Override
     public Map<String, String> labelsOf(ClusterId cluster) {
         return thread.fleet()

@@ -5,7 +5,7 @@ import org.eclipse.microprofile.health.HealthCheck;
 import org.eclipse.microprofile.health.HealthCheckResponse;
 import org.eclipse.microprofile.health.Liveness;
 
-/// Alive while its thread is; a bus that is away is no reason to restart it.
+/// Reports live while the decision thread is running. A Kafka outage is not a reason to restart the service.
 @Liveness
 @ApplicationScoped
 class FailoverThreadLiveness implements HealthCheck {

@@ -8,7 +8,7 @@ import jakarta.ws.rs.core.Response;
 import java.util.Map;
 import java.util.Optional;
 
-/// JSON as the contracts write it, and errors as one line.
+/// Builds JSON responses with the contracts' codec, and one-line error responses.
 final class JsonResponses {
 
     private JsonResponses() {}
@@ -24,11 +24,11 @@ final class JsonResponses {
         return json(status, Map.of("error", line));
     }
 
-    /// Empty when it is allowed.
+    /// Returns the error response, or empty if access is allowed.
     static Optional<Response> refusal(AccessVerdict verdict) {
         return switch (verdict) {
             case AccessVerdict.Allowed _ -> Optional.empty();
-            case AccessVerdict.LoginNeeded _ -> Optional.of(error(Response.Status.UNAUTHORIZED, "log in first"));
+            case AccessVerdict.LoginNeeded _ -> Optional.of(error(Response.Status.UNAUTHORIZED, "Authentication required"));
             case AccessVerdict.Refused(String why) -> Optional.of(error(Response.Status.FORBIDDEN, why));
             case AccessVerdict.Hidden(String why) -> Optional.of(error(Response.Status.NOT_FOUND, why));
         };
@@ -37,10 +37,10 @@ final class JsonResponses {
     static Response notCaughtUp() {
         return error(
                 Response.Status.SERVICE_UNAVAILABLE,
-                "the failover service has not caught up with Kafka yet: try again");
+                "The failover service has not caught up with Kafka yet. Try again.");
     }
 
     static Response unknown(ClusterId cluster) {
-        return error(Response.Status.NOT_FOUND, "no cluster \"" + cluster + "\" is known");
+        return error(Response.Status.NOT_FOUND, "Unknown cluster \"" + cluster + "\"");
     }
 }

@@ -6,7 +6,7 @@ import io.quarkus.runtime.StartupEvent;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Observes;
 
-/// Has refused records told of by one instance: the one that decides for their cluster, once that is
+/// Ensures that only one instance reports rejected records: the owner of their cluster, once the cluster is
 /// registered.
 @ApplicationScoped
 class RefusedRecordsEvents {

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/// The run's numbers, for Prometheus.
+/// Publishes the service's metrics to Prometheus.
 final class RegistryMeters implements Meters {
 
     private static final Duration[] BOUNDS = {
@@ -42,25 +42,25 @@ final class RegistryMeters implements Meters {
     private final Counter refused;
     private final Consumer<ClusterEvent> alsoTold;
 
-    /// `alsoTold` hears of each event that is stored, on the thread that decides.
+    /// `eventListener` is called on the decision thread for each stored event.
     RegistryMeters(MeterRegistry registry, Consumer<ClusterEvent> alsoTold) {
         this.registry = registry;
         this.alsoTold = alsoTold;
         this.decisions = Timer.builder("pgbaton.failover.decision")
-                .description("from the reading of what led to a decision to the end of its transaction")
+                .description("Time from reading the input of a decision to the end of its transaction")
                 .serviceLevelObjectives(BOUNDS)
                 .register(registry);
         this.takeovers = Timer.builder("pgbaton.failover.takeover")
-                .description("from a partition's assignment to the first moment decisions can be taken for it")
+                .description("Time from the assignment of a partition until decisions can be made for it")
                 .serviceLevelObjectives(BOUNDS)
                 .register(registry);
         this.refused = Counter.builder("pgbaton.failover.decisions.refused")
-                .description("views in the log that were not based on the one in force")
+                .description("Views in the decision log that were ignored because they were not based on the current view")
                 .register(registry);
         this.dropped = Counter.builder("pgbaton.failover.transactions.failed")
-                .description("transactions that were not stored, or perhaps not")
+                .description("Transactions that failed or whose outcome is unknown")
                 .register(registry);
-        // there from the start, so that Prometheus sees the first one, too
+        // register at startup, so that Prometheus sees the first increment
         for (EventKind kind : EventKind.values()) {
             resultOf(kind).ifPresent(this::results);
         }
@@ -85,19 +85,19 @@ final class RegistryMeters implements Meters {
                         "pgbaton.failover.clusters",
                         thread,
                         watched -> watched.fleet().map(FleetRun::size).orElse(0))
-                .description("clusters known to this service")
+                .description("Clusters known to this service")
                 .register(registry);
         Gauge.builder(
                         "pgbaton.failover.partitions.owned",
                         thread,
                         watched -> watched.ownership().deciding().size())
-                .description("partitions this instance decides for")
+                .description("Partitions that this instance owns")
                 .register(registry);
         Gauge.builder(
                         "pgbaton.failover.partitions.undecided",
                         thread,
                         watched -> watched.busCondition().withoutOwner().size())
-                .description("partitions that no failover service has decided for since longer than a lease")
+                .description("Partitions that have had no owner for longer than a lease")
                 .register(registry);
         Gauge.builder(
                         "pgbaton.failover.topics.unsafe",
@@ -106,25 +106,25 @@ final class RegistryMeters implements Meters {
                 .description("Kafka topics whose replication or retention settings are unsafe")
                 .register(registry);
         Gauge.builder("pgbaton.failover.clusters.awaiting.restore", thread, FailoverThread::awaitingRestore)
-                .description("clusters whose agents are bound to a term but which have no view in the decision log")
+                .description("Clusters whose agents are bound to a term but which have no view in the decision log")
                 .register(registry);
         FunctionCounter.builder(
                         "pgbaton.failover.records.malformed",
                         thread,
                         watched -> watched.decoder().malformed())
-                .description("records on the bus that could not be read")
+                .description("Kafka records that could not be parsed")
                 .register(registry);
         FunctionCounter.builder(
                         "pgbaton.failover.records.misplaced",
                         thread,
                         watched -> watched.decoder().misplaced())
-                .description("records whose key, partition and body do not name the same cluster")
+                .description("Records whose key, partition and body do not refer to the same cluster")
                 .register(registry);
         FunctionCounter.builder(
                         "pgbaton.failover.records.unknown",
                         thread,
                         watched -> watched.decoder().unknown())
-                .description("records of a kind this version does not know")
+                .description("Records of a type that this version does not know")
                 .register(registry);
     }
 
@@ -155,14 +155,14 @@ final class RegistryMeters implements Meters {
 
     private Counter results(String result) {
         return Counter.builder("pgbaton.failover.results")
-                .description("what failovers and switchovers ended in")
+                .description("Failovers and switchovers, by result")
                 .tag("result", result)
                 .register(registry);
     }
 
     private Timer phase(String name) {
         return Timer.builder("pgbaton.failover.phase")
-                .description("how long a phase of a failover took, from the end of the one before")
+                .description("Duration of a failover phase, from the end of the previous phase")
                 .tag("phase", name)
                 .serviceLevelObjectives(BOUNDS)
                 .register(registry);
@@ -170,7 +170,7 @@ final class RegistryMeters implements Meters {
 
     private Timer whole() {
         return Timer.builder("pgbaton.failover.duration")
-                .description("from when the old primary was last known well to when the new one accepts writes")
+                .description("Time from when the old primary was last known to be writable until the new primary accepts writes")
                 .serviceLevelObjectives(BOUNDS)
                 .register(registry);
     }

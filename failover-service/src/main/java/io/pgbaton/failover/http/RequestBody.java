@@ -11,9 +11,9 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/// What an operator sends: for what he asks, whether only to check, and an id when asking twice shall be asking
-/// once. `by` is what he calls himself, or his reason: where he has logged in it stands beside his name, and
-/// may be left out.
+/// The body of an operator's request. `wish` is the operation, and the optional `id` makes retries idempotent. `by`
+/// is the operator's name or reason. For an authenticated caller it is optional, and is recorded next to the user
+/// name.
 record RequestBody(
         @Nullable String by,
         @Nullable Boolean dryRun,
@@ -21,22 +21,22 @@ record RequestBody(
         Request.@Nullable Wish wish) {
 
     private static final int LONGEST_NAME = 100;
-    /// The other wishes need not name a node.
+    /// A placeholder for the operations that require no node.
     private static final NodeId ANY = new NodeId(1);
 
-    /// Throws [IllegalArgumentException] with a line for the operator.
+    /// Throws [IllegalArgumentException] with a message for the operator.
     static RequestBody parse(String json) {
         RequestBody body = switch (JsonCodec.read(json.getBytes(StandardCharsets.UTF_8), RequestBody.class)) {
             case JsonCodec.Known<RequestBody>(RequestBody known) -> known;
             case JsonCodec.Unknown<RequestBody>(String wish) ->
-                throw new IllegalArgumentException("there is no wish \"" + wish + "\" in this version");
+                throw new IllegalArgumentException("Request type \"" + wish + "\" is not supported by this version");
             case JsonCodec.Malformed<RequestBody>(String why) ->
-                throw new IllegalArgumentException("the body is not a request: " + why);
+                throw new IllegalArgumentException("Invalid request body: " + why);
             case JsonCodec.Misplaced<RequestBody>(String why) ->
-                throw new IllegalArgumentException("the body is not a request: " + why);
+                throw new IllegalArgumentException("Invalid request body: " + why);
         };
         if (body.wish() == null) {
-            throw new IllegalArgumentException("the body names no wish: {\"by\":\"…\",\"wish\":{\"type\":\"…\"}}");
+            throw new IllegalArgumentException("The request body has no \"wish\" field. Expected: {\"by\":\"…\",\"wish\":{\"type\":\"…\"}}");
         }
         checkNode(body.wish());
         return body;
@@ -63,16 +63,16 @@ record RequestBody(
                     Request.AcceptLoss _ -> ANY;
         };
         if (node == null) {
-            throw new IllegalArgumentException("the wish names no node: {\"type\":\"…\",\"node\":1}");
+            throw new IllegalArgumentException("The \"wish\" has no \"node\" field. Expected: {\"type\":\"…\",\"node\":1}");
         }
     }
 
     Request request(ClusterId cluster, Caller caller, String freshId, Instant now) {
         if (by == null ? !caller.isKnown() : by.isBlank() || by.length() > LONGEST_NAME) {
-            throw new IllegalArgumentException("\"by\" says who asks: 1 to " + LONGEST_NAME + " characters");
+            throw new IllegalArgumentException("\"by\" must identify the requester in 1 to " + LONGEST_NAME + " characters");
         }
         if (wish == null) {
-            throw new IllegalArgumentException("the body names no wish");
+            throw new IllegalArgumentException("The request body has no \"wish\" field");
         }
         return new Request(
                 new RequestId(id == null ? freshId : id),

@@ -34,7 +34,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 
-/// Takes what operators ask for, and tells how far it has come.
+/// Accepts operator requests and reports their progress.
 @Path("/api/v1")
 @RunOnVirtualThread
 public class RequestResource {
@@ -70,8 +70,8 @@ public class RequestResource {
         }
     }
 
-    /// The owner knows the nodes and answers at once; any other instance passes the request on through the log,
-    /// also one that only asks to check.
+    /// The cluster's owner has the nodes' reports and answers a dry run immediately. Any other instance forwards
+    /// the request through Kafka, even a dry run.
     private Response take(Request request) {
         if (!service.thread().isCaughtUp()) {
             return JsonResponses.notCaughtUp();
@@ -81,7 +81,7 @@ public class RequestResource {
                 .status(request.id())
                 .filter(known -> !known.cluster().equals(request.cluster()))
                 .isPresent()) {
-            return JsonResponses.error(Response.Status.BAD_REQUEST, "this id is another request's: send a new one");
+            return JsonResponses.error(Response.Status.BAD_REQUEST, "This ID belongs to another request. Use a new ID.");
         }
         Optional<ClusterState> state = service.thread().fleet().flatMap(fleet -> fleet.stateOf(request.cluster()));
         if (!service.thread().owns(request.cluster())) {
@@ -90,12 +90,12 @@ public class RequestResource {
         if (state.isEmpty()) {
             return JsonResponses.error(
                     Response.Status.NOT_FOUND,
-                    "no cluster \"" + request.cluster() + "\": none of its agents has been heard");
+                    "Unknown cluster \"" + request.cluster() + "\": none of its agents has sent a heartbeat");
         }
         return request.asked().dryRun() ? check(request, state.get()) : send(request);
     }
 
-    /// What would happen; the log does not hear of it.
+    /// Answers a dry run without writing to Kafka.
     private Response check(Request request, ClusterState state) {
         Instant at = request.asked().at();
         DecisionTime now = new DecisionTime(new MonotonicTime(System.nanoTime()), at);
@@ -124,17 +124,17 @@ public class RequestResource {
         } catch (ExecutionException | TimeoutException e) {
             return JsonResponses.error(
                     Response.Status.SERVICE_UNAVAILABLE,
-                    "Kafka did not take the request in time: try again with the same id");
+                    "Timed out sending the request to Kafka. Try again with the same ID.");
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             return JsonResponses.error(
-                    Response.Status.SERVICE_UNAVAILABLE, "the failover service is stopping: try again");
+                    Response.Status.SERVICE_UNAVAILABLE, "The failover service is stopping. Try again.");
         }
         return JsonResponses.json(
                 Response.Status.ACCEPTED, service.thread().ledger().announced(request));
     }
 
-    /// Which partitions this instance decides for, and what is wrong with the bus.
+    /// Returns the partitions that this instance owns, and any Kafka problems.
     @GET
     @Path("/ownership")
     public Response ownership() {
@@ -155,7 +155,7 @@ public class RequestResource {
                                 .toList()));
     }
 
-    /// `problems` says in words what `bus` says to programs; `warnings` what is unsafe although it works.
+    /// `problems` is the human-readable form of `bus`. `warnings` lists what works but is unsafe.
     private record Standing(
             List<Integer> deciding,
             List<Integer> assigned,
@@ -177,13 +177,13 @@ public class RequestResource {
                     .map(this::withProgress)
                     .map(status -> JsonResponses.json(Response.Status.OK, status))
                     .orElseGet(
-                            () -> JsonResponses.error(Response.Status.NOT_FOUND, "no request \"" + id + "\" is known"));
+                            () -> JsonResponses.error(Response.Status.NOT_FOUND, "Unknown request \"" + id + "\""));
         } catch (IllegalArgumentException e) {
             return JsonResponses.error(Response.Status.BAD_REQUEST, String.valueOf(e.getMessage()));
         }
     }
 
-    /// Only the owner hears the node.
+    /// Only the cluster's owner has the node's progress.
     private RequestStatus withProgress(RequestStatus status) {
         if (status.state() != RequestStatus.State.RUNNING) {
             return status;
@@ -214,7 +214,7 @@ public class RequestResource {
                     .flatMap(fleet -> fleet.stateOf(cluster))
                     .map(state -> JsonResponses.json(Response.Status.OK, state.view()))
                     .orElseGet(() ->
-                            JsonResponses.error(Response.Status.NOT_FOUND, "no cluster \"" + name + "\" is known"));
+                            JsonResponses.error(Response.Status.NOT_FOUND, "Unknown cluster \"" + name + "\""));
         } catch (IllegalArgumentException e) {
             return JsonResponses.error(Response.Status.BAD_REQUEST, String.valueOf(e.getMessage()));
         }

@@ -1,4 +1,5 @@
-/// Where the service meets Quarkus: configuration, start and end, health, metrics and the HTTP API.
+/// The Quarkus application: configuration, lifecycle, health checks, metrics and the HTTP API. On the instance that
+/// has the fleet's CA, the API also enrolls nodes and renews credentials.
 @NullMarked
 package io.pgbaton.failover.http;
 

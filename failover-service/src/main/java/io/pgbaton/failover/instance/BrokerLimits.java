@@ -15,10 +15,10 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// What the brokers allow their clients, where a failover waits for it.
+/// The broker limits that affect the duration of a failover.
 ///
-/// @param leastSession how long a member of a group has to be unheard of, at least, before it is replaced
-/// @param longestTransaction how long a transaction may stay open; nobody reads the log beyond it meanwhile
+/// @param minSessionTimeout the minimum time for which a group member must be silent before it is replaced
+/// @param maxTransactionTimeout how long a transaction may stay open and block readers of the decision log
 record BrokerLimits(Duration leastSession, Duration longestTransaction) {
 
     private static final Logger LOG = LoggerFactory.getLogger(BrokerLimits.class);
@@ -27,10 +27,9 @@ record BrokerLimits(Duration leastSession, Duration longestTransaction) {
     /// The default `transaction.timeout.ms` of Kafka's producers, which fail if the brokers' limit is lower.
     private static final Duration LONG_TRANSACTION = Duration.ofSeconds(60);
 
-    /// What brokers do that are not told otherwise.
     private static final BrokerLimits KAFKAS_OWN = new BrokerLimits(Duration.ofSeconds(6), Duration.ofMinutes(15));
 
-    /// Of each the longest that a broker tells; Kafka's own where none does.
+    /// Returns the largest value of each limit among the brokers, or Kafka's default if no broker reports it.
     static BrokerLimits of(Admin admin) throws InterruptedException {
         try {
             List<ConfigResource> brokers = admin.describeCluster().nodes().get().stream()
@@ -42,7 +41,7 @@ record BrokerLimits(Duration leastSession, Duration longestTransaction) {
                     longest(told, TRANSACTION, KAFKAS_OWN.longestTransaction()));
         } catch (ExecutionException e) {
             LOG.warn(
-                    "the brokers do not tell {} and {}, assuming Kafka's own: {}",
+                    "Failed to read {} and {} from the brokers, assuming Kafka's defaults: {}",
                     SESSION,
                     TRANSACTION,
                     BusProblem.of(e));
@@ -61,8 +60,8 @@ record BrokerLimits(Duration leastSession, Duration longestTransaction) {
         return millis.isPresent() ? Duration.ofMillis(millis.getAsLong()) : otherwise;
     }
 
-    /// How long an instance may be unheard of before its partitions are given to another: the lease (rule O3), or the
-    /// least the brokers allow.
+    /// Returns how long an instance may be silent before its partitions are reassigned: the lease (rule O3), or the
+    /// brokers' minimum if that is longer.
     Duration session(Duration lease) {
         return leastSession.compareTo(lease) <= 0 ? lease : leastSession;
     }

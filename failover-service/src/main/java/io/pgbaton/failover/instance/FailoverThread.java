@@ -34,12 +34,13 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The thread that reads, decides and writes. It waits for a bus that is not there, and lives until it is closed.
+/// The decision thread, which reads from Kafka, decides and writes. It retries while Kafka is unavailable and runs
+/// until it is closed.
 public final class FailoverThread implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(FailoverThread.class);
     private static final Duration POLL = Duration.ofMillis(20);
-    /// While a transaction is under way: its end wakes nobody up.
+    /// Used while a transaction is in progress, because its completion does not wake up the poll.
     private static final Duration SHORT_POLL = Duration.ofMillis(2);
     private static final Duration END_PATIENCE = Duration.ofSeconds(10);
 
@@ -70,7 +71,7 @@ public final class FailoverThread implements AutoCloseable {
         this.thread = Thread.ofPlatform().name("pgbaton-failover").unstarted(this::run);
     }
 
-    /// What a run of the service brings from outside: its wall clock, and a name no other run has.
+    /// The wall clock and the unique name of this service process.
     public record Origin(InstantSource clock, String writer) {}
 
     public void start() {
@@ -88,7 +89,7 @@ public final class FailoverThread implements AutoCloseable {
             } catch (KafkaException | ExecutionException | IllegalStateException e) {
                 caughtUp = false;
                 try {
-                    backoff.afterFailure("starting to read", e);
+                    backoff.afterFailure("failed to start reading", e);
                 } catch (InterruptedException _) {
                     Thread.currentThread().interrupt();
                 }
@@ -129,7 +130,7 @@ public final class FailoverThread implements AutoCloseable {
             Optional<String> newLog = topics.newLogIn(found);
             if (newLog.isPresent()) {
                 LOG.warn(
-                        "Kafka has a new log: {}. Reconnecting and restoring the cluster views (docs/kafka-outage.md).",
+                        "Kafka has a new log: {}. Reconnecting and restoring the cluster views (docs/troubleshooting/kafka-outage.md).",
                         newLog.get());
                 sender.reconnect();
             }
@@ -153,7 +154,7 @@ public final class FailoverThread implements AutoCloseable {
             Duration stoodStill = now.moment().since(last);
             if (stoodStill.compareTo(rules.lease()) >= 0) {
                 caughtUp = false;
-                LOG.warn("stood still for {} ms: taking over anew, as after a start", stoodStill.toMillis());
+                LOG.warn("Decision loop stalled for {} ms; reloading state from Kafka", stoodStill.toMillis());
                 return;
             }
             last = now.moment();
@@ -163,7 +164,7 @@ public final class FailoverThread implements AutoCloseable {
             if (!caughtUp && bus.isCaughtUp()) {
                 caughtUp = true;
                 LOG.info(
-                        "caught up with the log at {} within {} ms: {} clusters",
+                        "Caught up with the decision log at {} in {} ms: {} clusters",
                         settings.bootstrapServers(),
                         now.moment().since(begun).toMillis(),
                         run.size());
@@ -195,13 +196,13 @@ public final class FailoverThread implements AutoCloseable {
         return thread.isAlive();
     }
 
-    /// Which partitions this instance owns, of those there are.
+    /// The partitions that this instance owns.
     public OwnershipStatus ownership() {
         KafkaBus open = bus;
         return open == null ? OwnershipStatus.NONE : open.ownership();
     }
 
-    /// What is wrong with the bus, as far as this instance sees it.
+    /// The Kafka problems that this instance has detected.
     public BusCondition busCondition() {
         TransactionalJournal journal = writing;
         return topics.condition(journal == null ? Map.of() : journal.failures(), backlog.size());
@@ -219,24 +220,24 @@ public final class FailoverThread implements AutoCloseable {
         if (awaiting > 0) {
             problems.add((awaiting == 1 ? "1 cluster has" : awaiting + " clusters have")
                     + " no view in the decision log and cannot fail over. The failover service is waiting for the"
-                    + " agents' stored views. If this persists, see docs/kafka-outage.md.");
+                    + " agents' stored views. If this persists, see docs/troubleshooting/kafka-outage.md.");
         }
         return problems;
     }
 
-    /// Whether this instance decides for `cluster`.
+    /// Whether this instance owns `cluster`.
     public boolean owns(ClusterId cluster) {
         KafkaBus open = bus;
         return open != null && open.owns(cluster);
     }
 
-    /// Whether the log is read, so that requests can be taken and answered, whoever decides.
+    /// Whether the decision log has been read, so that this instance can accept requests for any cluster.
     public boolean isCaughtUp() {
         return caughtUp && thread.isAlive();
     }
 
-    /// Whether every decision that is this instance's can be taken and stored now; one that stands by is ready too,
-    /// as long as the others decide.
+    /// Whether this instance can make and store decisions for all of its partitions. An instance without partitions
+    /// is ready if the other instances own them all.
     public boolean isReady() {
         return isCaughtUp() && ownership().isSettled() && !busCondition().stopsDecisions();
     }
@@ -245,7 +246,7 @@ public final class FailoverThread implements AutoCloseable {
     public void close() {
         thread.interrupt();
         try {
-            // one that was never started cannot be waited for
+            // join fails on a thread that was never started
             if (thread.isAlive()) {
                 thread.join(END_PATIENCE);
             }

@@ -40,9 +40,11 @@ import org.apache.kafka.common.errors.InvalidSessionTimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Reads decisions, requests and events of all partitions, so that a take-over needs no history; heartbeats only
-/// of those this instance owns. Of what was said before the end a take-over began with, descriptions count, and how
-/// far each log was: what else a node was is no evidence of what it is (rule O1).
+/// Reads decisions, requests and events from all partitions, so that a takeover need not load any history.
+/// Heartbeats are read only from the partitions that this instance owns.
+///
+/// Of the reports from before a takeover, only node descriptions and WAL positions are used, because the rest may
+/// be outdated (rule O1).
 public final class KafkaBus implements Bus, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(KafkaBus.class);
@@ -59,7 +61,7 @@ public final class KafkaBus implements Bus, AutoCloseable {
     private final Placement placement;
     private volatile OwnershipStatus ownership = OwnershipStatus.NONE;
 
-    /// What a bus is made of: its settings and partition count, and how long its session in the group is.
+    /// `session` is the consumer group's session timeout.
     record Shape(KafkaSettings settings, int partitions, Duration session, Duration lease, TopicWatch topics) {}
 
     KafkaBus(Shape shape, RecordDecoder decoder, TransactionalJournal journal, Meters meters) {
@@ -79,7 +81,7 @@ public final class KafkaBus implements Bus, AutoCloseable {
         this.topics = Arrays.stream(Topic.values()).collect(Collectors.toMap(Topic::topicName, Function.identity()));
     }
 
-    /// Begins to read. `nowMillis` is wall time, to find recent records by.
+    /// Starts to read. `nowMillis` is the wall-clock time, used to find recent records.
     public void open(long nowMillis) {
         log.open(nowMillis);
     }
@@ -104,18 +106,18 @@ public final class KafkaBus implements Bus, AutoCloseable {
         } catch (OffsetOutOfRangeException e) {
             lost(e.offsetOutOfRangePartitions().keySet());
         } catch (KafkaException e) {
-            LOG.warn("reading from Kafka failed, going on: {}", BusProblem.of(e));
+            LOG.warn("Failed to read from Kafka, retrying: {}", BusProblem.of(e));
         }
         ownership = new OwnershipStatus(owned.live(), owned.all(), group.hasJoined(), log.hasReadHistory());
         return inbound;
     }
 
-    /// What failover services say to one another.
+    /// Whether the record is a message between failover service instances.
     private static boolean isOfServices(ConsumerRecord<byte[], byte[]> record) {
         return record.topic().equals(Topic.REQUESTS.topicName()) && Arrays.equals(record.key(), OF_SERVICES);
     }
 
-    /// What this instance has to say to the others; used by the thread that reads.
+    /// Returns the introduction to send to the other instances, if one is due. Called on the decision thread.
     Optional<MemberRoll.Introduction> introduction() {
         return watch.members().due(group.member(), new MonotonicTime(System.nanoTime()));
     }
@@ -139,9 +141,9 @@ public final class KafkaBus implements Bus, AutoCloseable {
         log.readWhatCame(System.currentTimeMillis());
     }
 
-    /// Records that were acknowledged are gone: a topic was made anew or cut, or a broker lost its disk.
+    /// Handles the loss of acknowledged records: a topic was recreated or truncated, or a broker lost its disk.
     private void lost(Set<TopicPartition> logs) {
-        LOG.error("{} do not hold any more what was to be read next: reading them anew, as after a start", logs);
+        LOG.error("Partitions {} do not contain the next offset to read, so records were lost. Reading them again from the start.", logs);
         owned.restart(logs);
         Set<TopicPartition> again = new HashSet<>(logs);
         again.removeIf(each -> each.topic().equals(Topic.HEARTBEATS.topicName()));
@@ -190,12 +192,12 @@ public final class KafkaBus implements Bus, AutoCloseable {
         return owned.of(partition).flatMap(OwnedPartition::liveSince);
     }
 
-    /// What is owned, as of the last poll; for any thread.
+    /// The ownership as of the last poll. Thread-safe.
     public OwnershipStatus ownership() {
         return ownership;
     }
 
-    /// Whether this instance decides for `cluster`; for any thread.
+    /// Whether this instance owns `cluster`. Thread-safe.
     boolean owns(ClusterId cluster) {
         return ownership
                 .deciding()

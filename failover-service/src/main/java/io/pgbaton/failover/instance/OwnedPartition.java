@@ -6,9 +6,10 @@ import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.common.TopicPartition;
 
-/// One instance's time as the owner of one partition, and how far the take-over has come (rule O1). `ends` is
-/// what has to be read before the next step; `liveFrom` the heartbeat offset from which on heartbeats are
-/// evidence, and `liveSince` a time by which every earlier heartbeat had been sent, if one was sampled.
+/// One period in which this instance owns a partition, with the progress of the takeover (rule O1).
+///
+/// `ends` are the offsets to reach before the next step. Heartbeats from offset `liveFrom` on are used as evidence.
+/// `liveSince` is a time by which every earlier heartbeat had been sent, if one was sampled.
 record OwnedPartition(
         long number,
         MonotonicTime begun,
@@ -18,11 +19,11 @@ record OwnedPartition(
         Optional<MonotonicTime> liveSince) {
 
     enum Step {
-        /// The older owner can still write.
+        /// The previous owner can still write.
         FENCING,
-        /// Decisions, requests and events to the end they had after the fence.
+        /// Reading decisions, requests and events up to their end offsets after the fence.
         HISTORY,
-        /// Heartbeats to the end they had after that.
+        /// Reading heartbeats up to their end offset after the previous step.
         HEARTBEATS,
         LIVE
     }

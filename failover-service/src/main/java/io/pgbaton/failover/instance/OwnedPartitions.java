@@ -26,15 +26,15 @@ import org.apache.kafka.common.TopicPartition;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Which partitions this instance decides for, and the steps of taking one over (rule O1): fence the older owner,
-/// read its decisions to the end, then hear the nodes from an end fetched after that.
+/// Tracks the partitions that this instance owns and runs their takeover (rule O1). A takeover fences the previous
+/// owner, reads its decisions to the end, and then reads heartbeats up to an end offset fetched after that.
 final class OwnedPartitions {
 
     private static final Logger LOG = LoggerFactory.getLogger(OwnedPartitions.class);
-    /// Agents describe their nodes every ten seconds; and what was signed since then must have been heard, to
-    /// be known when somebody writes it again (rule D3).
+    /// Covers the node descriptions, which agents send every ten seconds. It also covers all recently signed
+    /// records, so that a replay of one is detected (rule D3).
     private static final Duration DESCRIPTIONS_BACK = ReplayWatch.IN_TIME.plusSeconds(5);
-    /// For the group to say who the owner is, when somebody else has fenced this one.
+    /// Gives the consumer group time to settle the ownership after another instance has fenced this one.
     private static final Duration AFTER_A_FENCE = Duration.ofMillis(250);
 
     private final LogReader reader;
@@ -55,13 +55,13 @@ final class OwnedPartitions {
         this.meters = meters;
     }
 
-    /// Ends the ownership of `left`, and of what is not in `assigned`, at once.
+    /// Immediately releases the partitions that are in `revoked` or not in `assigned`.
     void end(Set<Integer> left, Set<Integer> assigned) {
         Set<Integer> gone = new TreeSet<>(owned.keySet());
         gone.removeIf(partition -> !left.contains(partition) && assigned.contains(partition));
         gone.forEach(this::end);
         if (!gone.isEmpty()) {
-            LOG.info("gave up partitions {}: deciding for {}", gone, live());
+            LOG.info("Released partitions {}; owned partitions: {}", gone, live());
         }
     }
 
@@ -72,7 +72,7 @@ final class OwnedPartitions {
         reader.drop(LogReader.heartbeatsOf(partition));
     }
 
-    /// Begins what is assigned and not begun yet, and takes every take-over under way as far as it goes now.
+    /// Starts the takeover of newly assigned partitions and advances every takeover in progress.
     void advance(Set<Integer> assigned, MonotonicTime now) {
         endFenced(now);
         for (int partition : assigned) {
@@ -159,7 +159,7 @@ final class OwnedPartitions {
                 .orElse(OptionalLong.empty());
     }
 
-    /// Starts one lookup for those of `partitions` that have none under way.
+    /// Starts one lookup for those of `partitions` that have none in progress.
     private void request(
             List<Integer> partitions, Function<List<Integer>, CompletableFuture<OffsetLookup.Offsets>> lookup) {
         List<Integer> batch = partitions.stream()
@@ -193,7 +193,7 @@ final class OwnedPartitions {
             });
         }
         if (!ready.isEmpty()) {
-            LOG.info("took over partitions {}: deciding for {}", ready, live());
+            LOG.info("Took over partitions {}; owned partitions: {}", ready, live());
         }
     }
 
@@ -210,8 +210,8 @@ final class OwnedPartitions {
                 .toList();
     }
 
-    /// What was read of these logs is not what stands there. A partition is taken over anew when its decisions or
-    /// heartbeats are among them, or when it is being taken over.
+    /// Restarts the takeover of partitions whose records were lost. This applies if the loss affects decisions or
+    /// heartbeats, or if the takeover is still in progress.
     void restart(Set<TopicPartition> logs) {
         for (TopicPartition log : logs) {
             boolean needed = TopicSurvey.NEEDED.stream()

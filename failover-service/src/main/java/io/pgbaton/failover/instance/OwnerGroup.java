@@ -13,8 +13,8 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.Metric;
 import org.apache.kafka.common.TopicPartition;
 
-/// This instance's place in the consumer group of all failover services: which partitions are its own. All topics
-/// are partitioned alike, so the assignment of one of them tells it for all. It reads nothing.
+/// This instance's membership in the failover services' consumer group, which assigns the partitions. All topics
+/// are partitioned alike, so the assignment of one topic applies to all. It reads no records.
 final class OwnerGroup implements ConsumerRebalanceListener, AutoCloseable {
 
     private final KafkaConsumer<byte[], byte[]> consumer;
@@ -36,7 +36,7 @@ final class OwnerGroup implements ConsumerRebalanceListener, AutoCloseable {
         consumer.subscribe(List.of(Topic.HEARTBEATS.topicName()), this);
     }
 
-    /// Takes part in the group, without waiting for it. Answers what is no longer this instance's own.
+    /// Polls the group without blocking and returns the revoked partitions.
     Set<Integer> poll() {
         left.clear();
         consumer.poll(Duration.ZERO);
@@ -58,24 +58,24 @@ final class OwnerGroup implements ConsumerRebalanceListener, AutoCloseable {
         }
     }
 
-    /// What the group has given to this instance.
+    /// The partitions that the group has assigned to this instance.
     Set<Integer> assigned() {
         return Set.copyOf(assigned);
     }
 
-    /// By what the group knows this instance; empty before it has joined.
+    /// This instance's member ID; empty before it has joined.
     String member() {
         return consumer.groupMetadata().memberId();
     }
 
-    /// Whether the group has ever said what is this instance's own, be it nothing.
+    /// Whether this instance has received an assignment, even an empty one.
     boolean hasJoined() {
         return joined;
     }
 
     @Override
     public void onPartitionsAssigned(Collection<TopicPartition> partitions) {
-        // its records are read by another consumer, together with the decisions
+        // another consumer reads these records, together with the decisions
         consumer.pause(partitions);
         partitions.forEach(partition -> assigned.add(partition.partition()));
         joined = true;
@@ -90,7 +90,7 @@ final class OwnerGroup implements ConsumerRebalanceListener, AutoCloseable {
         }
     }
 
-    /// Leaves the group, so that nobody waits for this instance's session to end.
+    /// Leaves the group, so that the other instances need not wait for the session timeout.
     @Override
     public void close() {
         consumer.close(CloseOptions.timeout(Duration.ofSeconds(1)));

@@ -2,8 +2,9 @@ package io.pgbaton.failover.instance;
 
 import java.util.List;
 
-/// What an instance owns: the partitions it decides for, and all that the group has given to it, with those it is
-/// taking over. `joined` says whether the group has spoken, `caughtUp` whether the decision log is read.
+/// The partitions of one instance. `deciding` are those that it has fully taken over, and `assigned` also includes
+/// takeovers in progress. `joined` is true once the group has made an assignment, and `caughtUp` once the decision
+/// log has been read.
 public record OwnershipStatus(List<Integer> deciding, List<Integer> assigned, boolean joined, boolean caughtUp) {
 
     static final OwnershipStatus NONE = new OwnershipStatus(List.of(), List.of(), false, false);
@@ -13,7 +14,7 @@ public record OwnershipStatus(List<Integer> deciding, List<Integer> assigned, bo
         assigned = List.copyOf(assigned);
     }
 
-    /// Whether every decision that is this instance's can be taken, be there none.
+    /// Whether this instance has taken over every assigned partition.
     public boolean isSettled() {
         return joined && caughtUp && deciding.equals(assigned);
     }

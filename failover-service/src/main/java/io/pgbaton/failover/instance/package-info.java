@@ -1,5 +1,5 @@
-/// One running instance of the service: its thread, the partitions it owns, and how it takes one over from another
-/// instance.
+/// A running instance of the service: its decision thread, the partitions that it owns, and their takeover from
+/// another instance.
 @NullMarked
 package io.pgbaton.failover.instance;
 

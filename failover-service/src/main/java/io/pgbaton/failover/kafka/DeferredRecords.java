@@ -19,9 +19,9 @@ import org.apache.kafka.common.errors.InterruptException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Events and copies of views that a transaction had to do without, because their topic was not there or did not take
-/// them. They are sent afterwards, in their order; while some wait, later ones wait behind them. One that arrives twice
-/// is one: its id is the same.
+/// Queues the events and view copies that were left out of a transaction because their topic was missing or
+/// rejected them. They are sent later, in order, and newer records queue behind them. A duplicate is harmless,
+/// because it has the same ID.
 public final class DeferredRecords implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(DeferredRecords.class);
@@ -47,7 +47,7 @@ public final class DeferredRecords implements AutoCloseable {
         this.topics = topics;
     }
 
-    /// Whether a transaction may write there: nothing waits, and nothing is known against it.
+    /// Whether a transaction may write to this partition: it is writable and no deferred records are queued for it.
     synchronized boolean isClear(Topic topic, int partition) {
         return !waiting.containsKey(new Log(topic, partition)) && topics.takes(topic, partition);
     }
@@ -65,7 +65,7 @@ public final class DeferredRecords implements AutoCloseable {
                 log.remove();
                 size--;
                 LOG.error(
-                        "{} takes nothing, and {} records wait: one is lost",
+                        "Cannot write to topic {} and {} records are already queued; dropped the oldest record",
                         each.topic().topicName(),
                         MOST);
             }
@@ -91,7 +91,7 @@ public final class DeferredRecords implements AutoCloseable {
         }
     }
 
-    /// Waits until there are any.
+    /// Blocks until records are queued.
     private synchronized List<Log> logs() throws InterruptedException {
         while (waiting.isEmpty()) {
             wait();
@@ -115,7 +115,7 @@ public final class DeferredRecords implements AutoCloseable {
         }
     }
 
-    /// One after the other, until one is not taken.
+    /// Sends the queued records in order and stops at the first failure.
     private void send(KafkaProducer<byte[], byte[]> producer, Log log) throws InterruptedException {
         try {
             Optional<OutgoingRecord> next = first(log);
@@ -127,7 +127,7 @@ public final class DeferredRecords implements AutoCloseable {
         } catch (InterruptException e) {
             throw e;
         } catch (KafkaException | ExecutionException e) {
-            LOG.debug("{} still takes nothing: {}", log, BusProblem.of(e));
+            LOG.debug("Failed to send deferred records to {}: {}", log, BusProblem.of(e));
         }
     }
 
@@ -135,7 +135,7 @@ public final class DeferredRecords implements AutoCloseable {
         return Optional.ofNullable(waiting.get(log)).map(Queue::peek);
     }
 
-    /// It may have been given up meanwhile for want of room.
+    /// The record may already have been dropped because the queue was full.
     private synchronized void sent(Log log, OutgoingRecord one) {
         Queue<OutgoingRecord> queue = waiting.getOrDefault(log, new ArrayDeque<>());
         if (one.equals(queue.peek())) {
@@ -150,11 +150,11 @@ public final class DeferredRecords implements AutoCloseable {
     @Override
     public void close() {
         if (size() > 0) {
-            LOG.warn("{} events and copies of views were not sent: their topic did not come back in time", size());
+            LOG.warn("Failed to send {} events and view copies before shutdown: their topic is unavailable", size());
         }
         thread.interrupt();
         try {
-            // one that was never started cannot be waited for
+            // join fails on a thread that was never started
             if (thread.isAlive()) {
                 thread.join(END_PATIENCE);
             }

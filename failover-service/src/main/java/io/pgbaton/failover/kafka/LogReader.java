@@ -28,21 +28,21 @@ import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.TimeoutException;
 
-/// One consumer for all topics, so that one thread sees one order. After [#open], only [#poll] blocks; offsets are
-/// looked up in the background by [#offsets].
+/// Reads all topics with one consumer, so that the decision thread sees a single order. After [#open], only [#poll]
+/// blocks; offsets are looked up in the background by [#offsets].
 public final class LogReader implements AutoCloseable {
 
     private static final Duration AT_START = Duration.ofSeconds(10);
     private static final Duration REQUESTS_BACK = Duration.ofHours(1);
     private static final Duration EVENTS_BACK = Duration.ofHours(2);
-    /// Who decides can do without these for a while.
+    /// Decisions can be made without these topics for a while.
     private static final List<Topic> USEFUL = List.of(Topic.REQUESTS, Topic.EVENTS);
 
     private final KafkaConsumer<byte[], byte[]> consumer;
     private final OffsetLookup offsets;
     private final int partitions;
     private final TopicWatch topics;
-    /// Of [#USEFUL], what is read.
+    /// The optional topics that are being read.
     private final Set<Topic> read = EnumSet.noneOf(Topic.class);
     private final Map<Topic, CompletableFuture<OffsetLookup.Offsets>> lateTopics = new EnumMap<>(Topic.class);
     private Map<TopicPartition, Long> unread = Map.of();
@@ -65,8 +65,8 @@ public final class LogReader implements AutoCloseable {
         return offsets;
     }
 
-    /// Begins with what everybody reads: decisions, requests and events of all partitions. `nowMillis` is wall
-    /// time, to find recent records by.
+    /// Starts to read the decisions, requests and events of all partitions. `nowMillis` is the wall-clock time,
+    /// used to find recent records.
     public void open(long nowMillis) {
         USEFUL.stream().filter(topic -> topics.takes(topic, partitions - 1)).forEach(read::add);
         List<TopicPartition> history = new ArrayList<>();
@@ -91,14 +91,14 @@ public final class LogReader implements AutoCloseable {
                 .toList();
     }
 
-    /// What has to be read to its end before anything is decided for `partition`, as far as it is there.
+    /// Returns the existing topic partitions that must be read to the end before any decision for `partition`.
     public List<TopicPartition> historyOf(int partition) {
         return Stream.concat(Stream.of(Topic.DECISIONS), read.stream().filter(topics::has))
                 .map(topic -> new TopicPartition(topic.topicName(), partition))
                 .toList();
     }
 
-    /// Reads what was not there at the start, from as far back as then.
+    /// Starts to read the optional topics that were missing at startup, with the same lookback.
     public void readWhatCame(long nowMillis) {
         for (Topic topic : USEFUL) {
             if (!read.contains(topic) && topics.takes(topic, partitions - 1)) {
@@ -123,7 +123,7 @@ public final class LogReader implements AutoCloseable {
         return new TopicPartition(Topic.HEARTBEATS.topicName(), partition);
     }
 
-    /// Throws [OffsetOutOfRangeException] for logs that do not hold what is to be read next.
+    /// Throws [OffsetOutOfRangeException] if a partition does not contain the next offset to read.
     public Iterable<ConsumerRecord<byte[], byte[]>> poll(Duration patience) {
         return consumer.poll(patience);
     }
@@ -182,7 +182,7 @@ public final class LogReader implements AutoCloseable {
         }
     }
 
-    /// What of these logs is left is read again from its beginning: what was read before changes nothing (rule O4).
+    /// Reads these partitions again from the start. Records that were already read have no effect (rule O4).
     public void readAgain(Set<TopicPartition> logs) {
         // an empty collection would mean all partitions
         if (!logs.isEmpty()) {
@@ -190,15 +190,15 @@ public final class LogReader implements AutoCloseable {
         }
     }
 
-    /// Throws `IllegalStateException` when somebody has changed the number of partitions: clusters would be
-    /// looked for in one partition and stand in another.
+    /// Throws `IllegalStateException` if the partition count has changed, because clusters would then map to the
+    /// wrong partitions.
     public void checkPartitions() {
         for (Topic topic : TopicSurvey.NEEDED) {
             int found = topics.partitionsOf(topic);
             if (found != 0 && found != partitions) {
                 throw new IllegalStateException("topic " + topic.topicName() + " has " + found
-                        + " partitions now, it had " + partitions
-                        + ": nothing is decided any more; create the topics anew with one count");
+                        + " partitions instead of " + partitions
+                        + ", so no decisions can be made. Recreate the topics with the same partition count.");
             }
         }
     }

@@ -23,7 +23,7 @@ import org.apache.kafka.common.KafkaException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Sends what must never wait for a transaction: markers, and operators' requests.
+/// Sends the records that must never wait for a transaction: markers and operator requests.
 public final class NonTransactionalSender implements MarkerSender, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(NonTransactionalSender.class);
@@ -32,11 +32,11 @@ public final class NonTransactionalSender implements MarkerSender, AutoCloseable
     private volatile KafkaProducer<byte[], byte[]> producer;
     private final String writer;
     private final AtomicLong numbers = new AtomicLong();
-    /// A send may block while the bus is away; the run must not.
+    /// A send may block while Kafka is unavailable, and the decision thread must not.
     private final ExecutorService threads = Executors.newSingleThreadExecutor(
             Thread.ofPlatform().daemon().name("pgbaton-markers").factory());
 
-    /// `writer` names this run of the service, so that it knows its own markers.
+    /// `writer` identifies this service process, so that it recognizes its own markers.
     public NonTransactionalSender(KafkaSettings settings, String writer) {
         this.settings = settings;
         this.producer = Producers.create(settings.producer());
@@ -63,11 +63,11 @@ public final class NonTransactionalSender implements MarkerSender, AutoCloseable
                 "a marker for " + marker.cluster());
     }
 
-    /// To the other failover services. One that gets lost is said again.
+    /// Sends an introduction to the other instances. A lost one is sent again later.
     public void send(MemberRoll.Introduction introduction) {
         sendLater(
                 new ProducerRecord<>(Topic.REQUESTS.topicName(), keyOf(ClusterId.FLEET), JsonCodec.write(introduction)),
-                "what this service says to the others");
+                "this instance's introduction to the other failover services");
     }
 
     private void sendLater(ProducerRecord<byte[], byte[]> record, String what) {
@@ -75,16 +75,16 @@ public final class NonTransactionalSender implements MarkerSender, AutoCloseable
             try {
                 var _ = producer.send(record, (_, problem) -> {
                     if (problem != null) {
-                        LOG.warn("{} was lost: {}", what, BusProblem.of(problem));
+                        LOG.warn("Failed to send {}: {}", what, BusProblem.of(problem));
                     }
                 });
             } catch (KafkaException | IllegalStateException e) {
-                LOG.warn("{} was lost: {}", what, BusProblem.of(e));
+                LOG.warn("Failed to send {}: {}", what, BusProblem.of(e));
             }
         });
     }
 
-    /// Completes when the bus has the request.
+    /// Completes when Kafka has acknowledged the request.
     public CompletableFuture<Void> send(Request request) {
         CompletableFuture<Void> sent = new CompletableFuture<>();
         try {

@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.apache.kafka.clients.producer.ProducerRecord;
 
-/// A record on its way into one partition of `topic`.
+/// A record to be written to one partition of `topic`.
 record OutgoingRecord(Topic topic, ProducerRecord<byte[], byte[]> record) {
 
     private static OutgoingRecord to(Topic topic, int partition, ClusterId cluster, Object value) {
@@ -28,7 +28,7 @@ record OutgoingRecord(Topic topic, ProducerRecord<byte[], byte[]> record) {
                 .toList();
     }
 
-    /// What tells of the decisions: nobody needs it to carry them out.
+    /// Returns the events and view copies, which are not needed to execute the decisions.
     static List<OutgoingRecord> newsOf(List<Journal.Entry> batch, int partition) {
         List<OutgoingRecord> news = new ArrayList<>();
         for (Journal.Entry entry : batch) {

@@ -26,13 +26,13 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The transactions of one partition, under its own transactional id: opening it ends and fences an older owner's
-/// (rule O1). Used by one thread at a time.
+/// Writes the transactions of one partition under a dedicated transactional ID. Opening it fences the previous
+/// owner and aborts its transaction (rule O1). Used by one thread at a time.
 final class PartitionWriter implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(PartitionWriter.class);
 
-    /// An election must not last longer for want of an event.
+    /// Limits how long an event or a view copy can delay an election.
     private static final Duration NEWS_PATIENCE = Duration.ofMillis(500);
     /// Allows for one request to a broker that is gone.
     private static final Duration METADATA_TIMEOUT = Duration.ofSeconds(2);
@@ -42,13 +42,13 @@ final class PartitionWriter implements AutoCloseable {
     private final KafkaSettings settings;
     private final int partition;
     private final DeferredRecords backlog;
-    /// Topics that the next transaction does without: the last one may have failed for them.
+    /// Topics to leave out of the next transaction, because they may have caused the last one to fail.
     private final Set<Topic> refused = EnumSet.noneOf(Topic.class);
     private volatile String failure = "";
     private volatile State state = State.OPENING;
     private volatile boolean released;
     private Producers.@Nullable Refreshable producer;
-    /// When a transaction was begun last; null before the first.
+    /// When the last transaction started; null before the first.
     private @Nullable MonotonicTime lastUsed;
 
     private enum State {
@@ -69,7 +69,7 @@ final class PartitionWriter implements AutoCloseable {
         return failure;
     }
 
-    /// Whether no older owner can write any more, and this one can.
+    /// Whether this writer is open and every previous owner is fenced.
     boolean isHealthy() {
         return state == State.OPEN;
     }
@@ -78,12 +78,12 @@ final class PartitionWriter implements AutoCloseable {
         return state == State.FENCED;
     }
 
-    /// From now on it opens nothing: whoever owns the partition next must not be fenced by a late attempt.
+    /// Prevents further attempts to open, because a late attempt would fence the partition's next owner.
     void release() {
         released = true;
     }
 
-    /// Tries until it is open; ends when it is released or its thread is interrupted.
+    /// Retries until the writer is open or released, or its thread is interrupted.
     synchronized void open(KafkaBackoff patience) throws InterruptedException {
         state = State.OPENING;
         end();
@@ -92,11 +92,11 @@ final class PartitionWriter implements AutoCloseable {
                 producer().initTransactions();
                 state = State.OPEN;
             } catch (TimeoutException e) {
-                // what was begun goes on: a new producer would wait for a new broker's coordinator from the start
-                patience.afterFailure("opening the transactions of partition " + partition, e);
+                // keep the producer: a new one would restart the wait for a new broker's coordinator
+                patience.afterFailure("failed to initialize transactions for partition " + partition, e);
             } catch (KafkaException e) {
                 end();
-                patience.afterFailure("opening the transactions of partition " + partition, e);
+                patience.afterFailure("failed to initialize transactions for partition " + partition, e);
             }
         }
     }
@@ -108,10 +108,11 @@ final class PartitionWriter implements AutoCloseable {
         return producer.producer();
     }
 
-    /// A transaction that leaves nothing behind, when this partition has had none for `patience`: it opens the
-    /// connections that the next one needs, here and at the brokers, and everything on its way is loaded. It
-    /// removes the view of a cluster without a name, and takes even that back. The decisions are left alone: an
-    /// open transaction would be in the way of every claim.
+    /// Runs an aborted transaction if the partition has been idle for `delay`. This opens the client and broker
+    /// connections and loads the code that the next transaction needs.
+    ///
+    /// The transaction writes a tombstone with an empty key to the views topic. It avoids the decision log, where
+    /// an open transaction would block every claim.
     synchronized void rehearse(Duration patience, KafkaBackoff after) throws InterruptedException {
         if (producer == null || state != State.OPEN || released || !isIdleFor(patience) || !isWhole()) {
             return;
@@ -134,14 +135,14 @@ final class PartitionWriter implements AutoCloseable {
             if (isFencing(e)) {
                 fenced();
             } else {
-                // the producer may be of no use any more; the next one in earnest must not find that out
-                LOG.debug("partition {} is opened anew: {}", partition, BusProblem.of(e));
+                // the producer may be unusable, so replace it before a real transaction needs it
+                LOG.debug("Reopening the writer of partition {}: {}", partition, BusProblem.of(e));
                 open(after);
             }
         }
     }
 
-    /// A topic that is away would be waited for, and a decision in earnest behind it.
+    /// The warm-up would block on an unavailable topic and delay real decisions.
     private boolean isWhole() {
         return taking().equals(NEWS);
     }
@@ -151,8 +152,8 @@ final class PartitionWriter implements AutoCloseable {
         return last == null || new MonotonicTime(System.nanoTime()).since(last).compareTo(patience) >= 0;
     }
 
-    /// Empty when another instance owns the partition now: what was to be written is not in the log, or it was
-    /// before that instance began to read.
+    /// Returns empty if another instance has taken over the partition. The batch was then either not written, or
+    /// written before that instance started to read.
     synchronized Optional<Journal.Outcome> write(List<Journal.Entry> batch, KafkaBackoff patience)
             throws InterruptedException {
         if (producer == null) {
@@ -169,8 +170,8 @@ final class PartitionWriter implements AutoCloseable {
         }
     }
 
-    /// All in one transaction, as long as every topic takes its part. The decisions wait for no other: without the
-    /// topics that take nothing the transaction is made once more, and what was left out is sent afterwards.
+    /// Writes the batch in one transaction. Decisions never wait for the secondary topics: if one of them fails,
+    /// the transaction is repeated without it and its records are deferred.
     private long store(KafkaProducer<byte[], byte[]> open, List<Journal.Entry> batch)
             throws ExecutionException, InterruptedException {
         List<OutgoingRecord> news = OutgoingRecord.newsOf(batch, partition);
@@ -191,7 +192,7 @@ final class PartitionWriter implements AutoCloseable {
                 refused.clear();
                 return end;
             }
-            LOG.warn("partition {} of {} takes nothing: decisions are stored without", partition, refusing);
+            LOG.warn("Failed to write to partition {} of {}; storing the decisions and deferring those records", partition, refusing);
             refused.addAll(refusing);
             open.abortTransaction();
         }
@@ -215,7 +216,7 @@ final class PartitionWriter implements AutoCloseable {
         return end;
     }
 
-    /// The topics that have not taken theirs [#NEWS_PATIENCE] after the decisions were.
+    /// Returns the topics that have not acknowledged their records within [#NEWS_PATIENCE] after the decisions.
     private static Set<Topic> refusing(List<OutgoingRecord> news, List<Future<RecordMetadata>> told)
             throws ExecutionException, InterruptedException {
         Set<Topic> refusing = EnumSet.noneOf(Topic.class);
@@ -235,15 +236,15 @@ final class PartitionWriter implements AutoCloseable {
         return refusing;
     }
 
-    /// Whether it was stored is not known, and an open transaction would stop every reader: opening anew ends it.
+    /// The outcome is unknown, and an open transaction would block every reader. Reopening the writer ends it.
     private Optional<Journal.Outcome> recover(Exception why, KafkaBackoff patience) throws InterruptedException {
         if (isFencing(why)) {
             fenced();
             return Optional.empty();
         }
-        LOG.warn("a transaction on partition {} failed, reading again: {}", partition, BusProblem.of(why));
+        LOG.warn("Failed to commit a transaction on partition {}, reading the decision log again: {}", partition, BusProblem.of(why));
         failure = BusProblem.of(why);
-        // whatever it was: the next decision must not fail for what only tells of it
+        // whatever the cause, a secondary topic must not make the next decision fail
         refused.addAll(NEWS);
         patience.reset();
         open(patience);
@@ -253,7 +254,7 @@ final class PartitionWriter implements AutoCloseable {
     private void fenced() {
         state = State.FENCED;
         end();
-        LOG.warn("partition {} was taken over by another failover service: what was under way is dropped", partition);
+        LOG.warn("Partition {} was taken over by another failover service; discarding the pending decisions", partition);
     }
 
     private static boolean isFencing(Throwable why) {

@@ -20,8 +20,8 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Turns a Kafka record into what it says. One that says nothing, or stands where it does not belong (rule D1), is
-/// counted, told in one line, and passed over.
+/// Decodes Kafka records. A record that is malformed or in the wrong partition (rule D1) is counted, logged and
+/// skipped.
 public final class RecordDecoder {
 
     private static final Logger LOG = LoggerFactory.getLogger(RecordDecoder.class);
@@ -72,7 +72,7 @@ public final class RecordDecoder {
         };
     }
 
-    /// Whoever floods a partition with such records does not flood the log too.
+    /// Rate-limited, so that a flood of invalid records does not flood the service's log.
     private void say(String kind, ConsumerRecord<byte[], byte[]> record, String why) {
         MonotonicTime now = new MonotonicTime(System.nanoTime());
         String place = kind + " " + record.topic() + "/" + record.partition();
@@ -80,7 +80,7 @@ public final class RecordDecoder {
         if (before == null || now.since(before).compareTo(SAY_AGAIN) >= 0) {
             said.put(place, now);
             LOG.warn(
-                    "passed over a {} record: {} partition {} offset {}: {}",
+                    "Skipped a {} record in {} partition {} at offset {}: {}",
                     kind,
                     record.topic(),
                     record.partition(),

@@ -18,7 +18,8 @@ import org.apache.kafka.common.errors.InterruptException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Every partition writes on a thread of its own, so that a slow transaction holds up its own clusters only.
+/// Writes decisions to Kafka in transactions. Each partition writes on a separate thread, so a slow transaction
+/// delays only its own clusters.
 public final class TransactionalJournal implements Journal, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(TransactionalJournal.class);
@@ -51,7 +52,7 @@ public final class TransactionalJournal implements Journal, AutoCloseable {
         }
     }
 
-    /// Begins to fence the older owner of `partition` (rule O1); [#isOpen] tells when no other can write any more.
+    /// Starts to fence the previous owner of `partition` (rule O1). [#isOpen] returns true once that is done.
     public void open(int partition) {
         PartitionWriter writer = new PartitionWriter(settings, partition, backlog);
         PartitionWriter before = writers.put(partition, writer);
@@ -78,7 +79,7 @@ public final class TransactionalJournal implements Journal, AutoCloseable {
         return writer != null && writer.isFenced();
     }
 
-    /// Why the last transactions failed, by partition; only of those where none was stored since.
+    /// Returns the last error of each partition whose most recent transaction failed.
     public Map<Integer, String> failures() {
         Map<Integer, String> failures = new TreeMap<>();
         writers.forEach((partition, writer) -> failures.put(partition, writer.failure()));
@@ -86,7 +87,7 @@ public final class TransactionalJournal implements Journal, AutoCloseable {
         return failures;
     }
 
-    /// The partition is another's: what is under way is nobody's business here any more.
+    /// Releases the partition and discards the outcomes of its pending transactions.
     public void release(int partition) {
         PartitionWriter writer;
         synchronized (outcomes) {
@@ -98,15 +99,14 @@ public final class TransactionalJournal implements Journal, AutoCloseable {
         }
     }
 
-    /// Closing may wait for a transaction under way; who decides must not.
+    /// Closing may wait for a transaction in progress, and the decision thread must not.
     private void give(PartitionWriter writer) {
         writer.release();
         threads.execute(writer::close);
     }
 
-    /// One partition after the other, those first that have had no transaction yet: the first one of a failover must
-    /// find everything open, also when the process has run for months. Brokers close a connection that was silent
-    /// for ten minutes.
+    /// Warms up each idle writer in turn. The first transaction of a failover must find its connections open, even
+    /// after months without one. Brokers close connections that are idle for ten minutes.
     void rehearse() throws InterruptedException {
         for (PartitionWriter writer : List.copyOf(writers.values())) {
             writer.rehearse(REHEARSED_FOR, backoff());
@@ -131,7 +131,7 @@ public final class TransactionalJournal implements Journal, AutoCloseable {
         return new KafkaBackoff(settings.bootstrapServers());
     }
 
-    /// The run has at most one batch of a partition under way, so each writer is used by one thread at a time.
+    /// The caller has at most one batch per partition in progress, so each writer is used by one thread at a time.
     @Override
     public void write(int partition, List<Entry> batch) {
         PartitionWriter writer = writers.get(partition);
@@ -142,7 +142,7 @@ public final class TransactionalJournal implements Journal, AutoCloseable {
             try {
                 writer.write(batch, backoff()).ifPresent(outcome -> tell(writer, outcome));
             } catch (InterruptedException | InterruptException _) {
-                // the service ends; the transaction ends with it, or with its next owner
+                // the service is stopping; closing the producer or the next owner ends the transaction
                 Thread.currentThread().interrupt();
             }
         });
@@ -167,9 +167,9 @@ public final class TransactionalJournal implements Journal, AutoCloseable {
         rehearsal.interrupt();
         threads.shutdownNow();
         try {
-            // a writer is used by one thread at a time, also at its end
+            // a writer must not be closed while another thread uses it
             if (!threads.awaitTermination(END_PATIENCE.toMillis(), TimeUnit.MILLISECONDS)) {
-                LOG.warn("a transaction does not end: left to the next owner");
+                LOG.warn("Timed out waiting for a transaction at shutdown; the partition's next owner will end it");
                 return;
             }
         } catch (InterruptedException _) {

@@ -1,5 +1,5 @@
-/// Clients of Kafka, with exact control of acknowledgements, positions and time: settings, readers, senders,
-/// transactions.
+/// Kafka access with exact control of acknowledgments, offsets and timeouts: client settings, readers, senders and
+/// transactions. It also creates, repairs and monitors the topics.
 @NullMarked
 package io.pgbaton.failover.kafka;
 

@@ -6,18 +6,18 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/// Where records come from. Used by one thread.
+/// The source of incoming records. Used by one thread.
 public interface Bus {
 
-    /// What has come since, in log order within a partition; empty after `patience`.
+    /// Returns the new records, in log order within each partition, or an empty list after `timeout`.
     List<Inbound> poll(Duration patience);
 
-    /// Whether everything that stood in the decision log when the service started has been returned.
+    /// Whether every record that was in the decision log at startup has been returned.
     boolean isCaughtUp();
 
-    /// Counts the times that this instance has come to own a partition: the number of the one in which it decides;
-    /// empty while it does not own it, or has not taken it over completely yet (rule O1). Whoever loses a partition
-    /// and gets it back has another number.
+    /// Returns a number that identifies the current period of ownership of `partition`. It is empty if this
+    /// instance does not own the partition or has not completed the takeover (rule O1). A partition that is lost
+    /// and regained gets a new number.
     default OptionalLong ownershipEpoch(int partition) {
         return isCaughtUp() ? OptionalLong.of(1) : OptionalLong.empty();
     }
@@ -27,8 +27,8 @@ public interface Bus {
         return Optional.empty();
     }
 
-    /// Whether the log or the copies of the views were lost since this was asked last: who needs a view finds none
-    /// there.
+    /// Whether the decision log or the view copies were lost since the last call, so that the views must be written
+    /// again.
     default boolean hasLostViews() {
         return false;
     }
@@ -36,6 +36,6 @@ public interface Bus {
     /// The offset up to which the decision log of this partition has been returned.
     long decisionsReadTo(int partition);
 
-    /// The offset at which that log ends now, with no transaction open; empty when the bus does not say so at once.
+    /// The current end offset of that log, with no transaction open. Empty if it is not available immediately.
     OptionalLong decisionsEnd(int partition);
 }

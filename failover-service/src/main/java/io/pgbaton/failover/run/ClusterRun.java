@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// One cluster's state, and whether it waits for its last decision to be read back. While it does it takes no other
-/// one, so that every decision rests on a view the log has confirmed (rule F6).
+/// One cluster's state and its pending decision. No new decision is made until the last one has been read back, so
+/// every decision is based on a view that the decision log has confirmed (rule F6).
 final class ClusterRun {
 
     private static final Logger LOG = LoggerFactory.getLogger(ClusterRun.class);
@@ -63,14 +63,14 @@ final class ClusterRun {
     void read(FailoverEvent event, MonotonicTime now) {
         boolean isNews = !(event instanceof FailoverEvent.ReportRead(Report report)) || isNews(report);
         state = state.after(event, now);
-        // an agent that offers its view has found none in the log
+        // an agent offers its view only if it found none in the decision log
         viewWanted |= event instanceof FailoverEvent.ReportRead(ViewOffer _);
         if (isNews && news == null) {
             news = now;
         }
     }
 
-    /// A heartbeat that says what the last one said can wait for the next tick.
+    /// A heartbeat that is equivalent to the previous one can wait for the next tick.
     private boolean isNews(Report report) {
         if (!(report instanceof Heartbeat heartbeat) || !(state.view().phase() instanceof Phase.Steady)) {
             return true;
@@ -104,7 +104,7 @@ final class ClusterRun {
         return state.view().phase() instanceof Phase.Steady;
     }
 
-    /// When what led to the present decision was read.
+    /// When the input of the current decision was read.
     MonotonicTime newsSince(MonotonicTime now) {
         return news != null ? news : now;
     }
@@ -113,12 +113,12 @@ final class ClusterRun {
         news = null;
     }
 
-    /// No decision can be made of this cluster's records.
+    /// Logs, with rate limiting, that the decision logic failed for this cluster.
     void failed(RuntimeException why, MonotonicTime now) {
         news = null;
         if (complained == null || now.since(complained).compareTo(SAY_AGAIN) >= 0) {
             complained = now;
-            LOG.error("cannot decide for cluster {} under view {}: {}", cluster(), state.view(), why.toString());
+            LOG.error("Failed to make a decision for cluster {} with view {}: {}", cluster(), state.view(), why.toString());
         }
     }
 
@@ -126,7 +126,8 @@ final class ClusterRun {
         awaited = result;
     }
 
-    /// What is noted takes effect after the read-back, since a new phase clears what the old one noted.
+    /// Applies the memory update after the read-back, because entering a new phase clears the milestones of the old
+    /// one.
     void stored() {
         if (awaited != null) {
             state = state.stored(awaited.notes());
@@ -134,13 +135,15 @@ final class ClusterRun {
         }
     }
 
-    /// The log has been read to its end: what of the result is in it has been read, the rest is decided anew.
+    /// Called when the decision log has been read to its end after a failed write. Whatever was not stored is
+    /// decided again.
     void given(MonotonicTime now) {
         awaited = null;
         news = now;
     }
 
-    /// Another instance decides for this cluster now: what is under way is dropped, and what was heard grows old.
+    /// Called when another instance takes over. Discards the pending decision and the nodes' reports, which would
+    /// become stale.
     void givenUp(MonotonicTime now) {
         givenUpAt = now;
         awaited = null;
@@ -153,8 +156,9 @@ final class ClusterRun {
                 state.view(), state.leaseHistory(), ClusterEvidence.none(now).with(own), asked);
     }
 
-    /// This instance decides from here on: requests wait from now on, and every lease counts as renewed at `since`,
-    /// from when all heartbeats were read (rule O1). Claims from before an earlier ownership ended are forgotten.
+    /// Called when this instance takes over. Request timeouts restart, and every lease is treated as renewed at
+    /// `since`, from when all heartbeats were read (rule O1). Claims from before an earlier ownership ended are
+    /// discarded.
     void takenOver(MonotonicTime since, MonotonicTime now) {
         ClusterState renewed = state.after(new FailoverEvent.CaughtUp(), now);
         ServiceMemory memory = renewed.memory();
@@ -169,7 +173,7 @@ final class ClusterRun {
         news = now;
     }
 
-    /// Takes a view from the log, and answers whether it is the one in force now. `at` is when the bus took it.
+    /// Applies a view from the decision log and returns whether it is the current one. `at` is its Kafka timestamp.
     boolean read(Decision.ViewChanged change, Instant at, MonotonicTime now) {
         read(new FailoverEvent.DecisionRead(change), now);
         boolean inForce = change.view().equals(state.view());
@@ -181,9 +185,9 @@ final class ClusterRun {
         return inForce;
     }
 
-    /// The view in force as it stands in the log, when it is to be written again: once a day, so that it never
-    /// expires (rule O5), when it was lost, and after a loser's, which a compacted copy would keep (rule O4).
-    /// Who has a view ignores it.
+    /// Returns the current view if it must be written again. That happens once a day, so that it never expires
+    /// (rule O5), after it was lost, and after a rejected view, which compaction would otherwise keep (rule O4).
+    /// Readers that have a view ignore the copy.
     Optional<Decision.ViewChanged> viewAgain(Instant now) {
         boolean old = Duration.between(lastWritten, now).compareTo(WRITE_AGAIN) >= 0;
         return Optional.ofNullable(lastView).filter(_ -> awaited == null && (viewWanted || old));
@@ -197,7 +201,7 @@ final class ClusterRun {
                 : Optional.ofNullable(now.evidence().storedViews().recalled());
     }
 
-    /// Whether agents have adopted a view that the log does not have (rule O6).
+    /// Whether agents have adopted a view that the decision log does not have (rule O6).
     boolean awaitsRestore() {
         ClusterState now = state;
         return now.view().version() == 0
@@ -206,7 +210,7 @@ final class ClusterRun {
                         .anyMatch(heartbeat -> heartbeat.standing().view() > 0);
     }
 
-    /// It stands nowhere any more.
+    /// Called when Kafka has lost the view.
     void wantView() {
         viewWanted = true;
     }

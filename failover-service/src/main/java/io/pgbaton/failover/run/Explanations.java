@@ -12,16 +12,16 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Why the last decisions about each cluster fell as they did, as the events tell it: every instance knows all of
-/// them, whoever decided.
+/// The explanations of each cluster's latest decisions. They are read from the events, so every instance has all of
+/// them.
 public final class Explanations {
 
-    /// The oldest are forgotten; the history has them all.
+    /// Older explanations are available only in the history database.
     private static final int KEPT = 20;
 
     private final Map<ClusterId, Map<String, Explanation>> byEvent = new HashMap<>();
 
-    /// One read twice is one.
+    /// Idempotent.
     synchronized void told(ClusterEvent event) {
         String json = event.outcome().data().get(Explanation.IN_EVENT);
         boolean explains =

@@ -31,16 +31,16 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// All clusters of the fleet; it decides for those whose partition it owns. One thread reads and decides; others
-/// may look at [#stateOf].
+/// Holds the state of all clusters and makes the decisions for those whose partition this instance owns. One thread
+/// reads and decides; other threads may call [#stateOf].
 public final class FleetRun {
 
     private static final Logger LOG = LoggerFactory.getLogger(FleetRun.class);
 
-    /// Nothing but time has passed: a steady cluster is looked at this often, others at every turn.
+    /// How often a steady cluster is evaluated without new input. Other clusters are evaluated on every turn.
     private static final Duration TICK = Duration.ofMillis(250);
 
-    /// Who does not look for this long has missed something: no proof of a silence outlives it.
+    /// After a gap of this length between turns, records may have been missed, so every proof of silence is void.
     private static final Duration STANDSTILL = Duration.ofSeconds(1);
 
     private final FailoverPolicy policy;
@@ -53,10 +53,10 @@ public final class FleetRun {
     private MonotonicTime lastTick = new MonotonicTime(0);
     private @Nullable MonotonicTime lastTurn;
 
-    /// How this run reaches the world.
+    /// The loop's connections to Kafka and the metrics.
     public record Ports(Bus bus, Journal journal, MarkerSender markers, Meters meters) {}
 
-    /// What the requests and the events say, for those who ask over HTTP.
+    /// The request status and the explanations that the HTTP API serves.
     public record Told(RequestLedger ledger, Explanations explanations) {
 
         private void by(ClusterEvent event) {
@@ -83,18 +83,19 @@ public final class FleetRun {
         return Stream.concat(current, recalled.values().stream()).toList();
     }
 
-    /// Keeps the views of an earlier run in case the log no longer has them (rule O6). Call it before the first record.
+    /// Keeps the views of an earlier run in case the decision log has lost them (rule O6). Call it before the first
+    /// record.
     public void remember(Collection<ClusterView> views) {
         views.forEach(view -> recalled.put(view.cluster(), view));
     }
 
-    /// The number of clusters whose agents are bound to a view that the log does not have; for any thread.
+    /// The number of clusters whose agents are bound to a view that the decision log does not have. Thread-safe.
     public int awaitingRestore() {
         return (int)
                 clusters.values().stream().filter(ClusterRun::awaitsRestore).count();
     }
 
-    /// Whether what was decided is on its way into the log, or out of it.
+    /// Whether any decision is being written or read back.
     public boolean isWriting() {
         return partitions.values().stream().anyMatch(PartitionTransactions::isWriting);
     }
@@ -103,13 +104,13 @@ public final class FleetRun {
         return clusters.size();
     }
 
-    /// What one record does to the state of its cluster stays there.
+    /// Applies one record. An exception affects only that record.
     public void read(Inbound inbound, MonotonicTime now) {
         try {
             take(inbound, now);
         } catch (RuntimeException e) {
             ports.meters().unreadable();
-            LOG.warn("passed over a record that makes no sense: {}: {}", inbound, e.toString());
+            LOG.warn("Skipped an invalid record {}: {}", inbound, e.toString());
         }
     }
 
@@ -150,7 +151,7 @@ public final class FleetRun {
         });
     }
 
-    /// One turn, after everything that was polled has been read.
+    /// Runs one iteration. Call it after all polled records have been applied.
     public void turn(DecisionTime now) {
         changeOwner(now.moment());
         if (lastTurn != null && now.moment().since(lastTurn).compareTo(STANDSTILL) >= 0) {
@@ -178,7 +179,7 @@ public final class FleetRun {
         partitions.values().forEach(partition -> partition.flush(ports.journal()));
     }
 
-    /// Who loses a partition drops what is in flight for it; who gets it begins as after a start (rule O1).
+    /// Discards the pending work of lost partitions, and starts gained partitions as after a restart (rule O1).
     private void changeOwner(MonotonicTime now) {
         Set<Integer> known =
                 clusters.values().stream().map(ClusterRun::partition).collect(Collectors.toSet());
@@ -239,7 +240,7 @@ public final class FleetRun {
         partitions.values().forEach(partition -> partition.release(ports.bus(), now));
     }
 
-    /// What makes no sense in one cluster must not keep the others without decisions.
+    /// A failure in one cluster must not block decisions for the others.
     private void decideAlone(ClusterRun cluster, DecisionTime now) {
         try {
             decide(cluster, now);
@@ -267,6 +268,6 @@ public final class FleetRun {
     }
 
     private PartitionTransactions partition(int number) {
-        return Objects.requireNonNull(partitions.get(number), "a partition that is not owned");
+        return Objects.requireNonNull(partitions.get(number), "the partition is not owned");
     }
 }

@@ -7,15 +7,15 @@ import io.pgbaton.contracts.report.Report;
 import io.pgbaton.contracts.request.Request;
 import java.time.Instant;
 
-/// A record read from the bus, with the partition its cluster lives in.
+/// A record read from Kafka, with the partition of its cluster.
 public sealed interface Inbound {
 
     record ReportIn(int partition, Report report) implements Inbound {}
 
-    /// Said before this instance decided for `partition`.
+    /// A heartbeat from before this instance took over `partition`.
     record PositionIn(int partition, Heartbeat heartbeat) implements Inbound {}
 
-    /// `at` is when the bus took it.
+    /// `at` is the record's Kafka timestamp.
     record DecisionIn(int partition, Decision decision, Instant at) implements Inbound {}
 
     record RequestIn(int partition, Request request) implements Inbound {}

@@ -5,11 +5,11 @@ import io.pgbaton.contracts.decision.Decision;
 import java.util.List;
 import java.util.Optional;
 
-/// Writes what was decided, one transaction after the other in each partition. [#write] returns at once; what
-/// became of it comes as an [Outcome].
+/// Writes decisions, one transaction at a time per partition. [#write] returns immediately, and the result arrives
+/// as an [Outcome].
 public interface Journal {
 
-    /// What to write of one cluster.
+    /// The records to write for one cluster.
     record Entry(List<Decision> decisions, List<ClusterEvent> events) {
         public Entry {
             decisions = List.copyOf(decisions);
@@ -21,18 +21,18 @@ public interface Journal {
         int partition();
     }
 
-    /// All of it is in the log; `decisionsEnd` is the offset after its last decision, zero without one.
+    /// The batch was committed. `decisionsEnd` is the offset after its last decision, or zero if it had none.
     record Stored(int partition, long decisionsEnd) implements Outcome {}
 
-    /// None of it is in the log.
+    /// The batch was not written.
     record Dropped(int partition) implements Outcome {}
 
-    /// Perhaps it is: the log has to be read to its end first.
+    /// The batch may have been committed. The decision log must be read to its end to find out.
     record Uncertain(int partition) implements Outcome {}
 
-    /// At most one batch of a partition may be under way.
+    /// At most one batch per partition may be in progress.
     void write(int partition, List<Entry> batch);
 
-    /// The next thing that became of a batch.
+    /// Returns the outcome of the next finished batch, if any.
     Optional<Outcome> outcome();
 }

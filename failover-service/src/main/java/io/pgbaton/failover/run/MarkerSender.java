@@ -3,7 +3,7 @@ package io.pgbaton.failover.run;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.report.Marker;
 
-/// Sends barrier markers (rule F2). One that gets lost is sent again with another number.
+/// Sends barrier markers (rule F2). A lost marker is replaced by one with a new number.
 public interface MarkerSender {
 
     Marker next(ClusterId cluster);

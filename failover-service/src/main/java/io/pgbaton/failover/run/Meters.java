@@ -3,23 +3,23 @@ package io.pgbaton.failover.run;
 import io.pgbaton.contracts.ClusterEvent;
 import java.time.Duration;
 
-/// What the run tells about itself, in numbers.
+/// The metrics of the decision loop.
 public interface Meters {
 
-    /// From the reading of what led to a decision to the end of its transaction.
+    /// Records the time from reading the input of a decision to the end of its transaction.
     void decided(Duration latency);
 
     void dropped();
 
-    /// A partition was taken over completely, so long after it was assigned.
+    /// Records the time from the assignment of a partition to the end of its takeover.
     default void tookOver(Duration took) {}
 
-    /// A view in the log that does not stand on the one in force: another writer was first (rule O4).
+    /// Counts a view that is not based on the current one, because another writer was first (rule O4).
     default void refused() {}
 
-    /// A record that could be read, and makes no sense.
+    /// Counts a record that was parsed but could not be applied.
     default void unreadable() {}
 
-    /// This is stored.
+    /// Called for each event whose transaction has committed.
     default void told(ClusterEvent event) {}
 }

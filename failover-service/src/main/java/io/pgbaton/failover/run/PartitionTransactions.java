@@ -6,8 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 
-/// The transactions of one partition in one ownership epoch, one at a time. What is decided while one is under way goes
-/// with the next, all together: a lost zone costs a few transactions, not one a cluster.
+/// The transactions of one partition in one ownership epoch, one at a time. Decisions made during a transaction are
+/// batched into the next one, so the loss of a zone needs a few transactions instead of one per cluster.
 final class PartitionTransactions {
 
     private final int partition;
@@ -33,9 +33,9 @@ final class PartitionTransactions {
     private enum Stage {
         IDLE,
         WRITING,
-        /// Stored, and not yet all read back.
+        /// Committed, but not yet completely read back.
         READING_BACK,
-        /// Perhaps stored: read the log to its end, then decide anew.
+        /// The outcome is unknown: read the decision log to its end, then decide again.
         READING_AGAIN
     }
 

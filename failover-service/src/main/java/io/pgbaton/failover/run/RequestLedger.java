@@ -16,20 +16,20 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// What became of each request, rebuilt from the request topic and the events. It also keeps a request from being
-/// carried out twice: one that an event has answered is over.
+/// The status of each request, rebuilt from the requests topic and the events. It also prevents a request from
+/// being executed twice: a request that an event refers to is not processed again.
 public final class RequestLedger {
 
-    /// The oldest are forgotten; an hour of requests is far less.
+    /// Far more than the requests of one hour. The oldest entries are evicted.
     private static final int KEPT = 10_000;
 
     private final Map<RequestId, Entry> entries = new LinkedHashMap<>();
 
     private enum Stage {
-        /// Asked over HTTP, not yet read from the log.
+        /// Received over HTTP, but not yet read from Kafka.
         ANNOUNCED,
         READ,
-        /// An event names it: it is over, or taken up.
+        /// An event refers to the request, so it is in progress or finished.
         ANSWERED
     }
 
@@ -41,13 +41,13 @@ public final class RequestLedger {
                 .status();
     }
 
-    /// Reading starts again: what was read and not answered has to be taken up once more.
+    /// Called when reading restarts. Requests that were read but not answered must be processed again.
     public synchronized void readAgain() {
         entries.replaceAll((_, entry) ->
                 entry.stage() == Stage.READ ? new Entry(entry.status(), Stage.ANNOUNCED, entry.awaited()) : entry);
     }
 
-    /// Whether this request is new: neither read before nor answered.
+    /// Records the request and returns whether it is new, that is, neither read before nor answered.
     public synchronized boolean asked(Request request) {
         Entry known = entries.get(request.id());
         if (known == null || known.stage() == Stage.ANNOUNCED) {
@@ -60,18 +60,18 @@ public final class RequestLedger {
 
     private static Entry entryOf(Request request, Stage stage) {
         RequestStatus.Step step =
-                new RequestStatus.Step(request.asked().at(), request.asked().by() + " asked");
+                new RequestStatus.Step(request.asked().at(), "Requested by " + request.asked().by());
         return new Entry(
                 new RequestStatus(request.id(), request.cluster(), RequestStatus.State.RUNNING, List.of(step)),
                 stage,
                 awaitedBy(request.wish()));
     }
 
-    /// These end when the node says so; the others are ended by an event of the service.
+    /// Returns the node events that complete a request, or null if an event from the service completes it.
     private static @Nullable Awaited awaitedBy(Request.Wish wish) {
         return switch (wish) {
             case Request.CloneStandby clone ->
-                // one that was cut short is taken up again as a rejoin
+                // an interrupted clone is resumed as a rejoin
                 Awaited.of(clone.node(), EventKind.STANDBY_CLONE, EventKind.STANDBY_REGISTER, EventKind.NODE_REJOIN);
             case Request.RejoinNode(NodeId node) ->
                 Awaited.of(node, EventKind.NODE_REJOIN, EventKind.STANDBY_FOLLOW, EventKind.STANDBY_REGISTER);
@@ -95,7 +95,7 @@ public final class RequestLedger {
         };
     }
 
-    /// Any of these events of that node, whether it tells of a success or not.
+    /// The events of a node that complete a request, whether they report success or failure.
     private record Awaited(NodeId node, Set<EventKind> kinds) {
         static Awaited of(NodeId node, EventKind... kinds) {
             return new Awaited(node, Set.of(kinds));
@@ -155,7 +155,7 @@ public final class RequestLedger {
         }
     }
 
-    /// Whose word ends it.
+    /// Returns the node whose event completes the request.
     public synchronized Optional<NodeId> awaitedOf(RequestId id) {
         return Optional.ofNullable(entries.get(id)).map(Entry::awaited).map(Awaited::node);
     }

@@ -1,5 +1,5 @@
-/// Runs the decisions of every cluster: read, decide, barrier, store and send. One thread, and no Kafka in sight:
-/// the bus is a port.
+/// The single-threaded decision loop for all clusters: read, decide, prove silence and store. It reaches Kafka only
+/// through interfaces. The package also warms up the decision code at startup by simulating failovers in memory.
 @NullMarked
 package io.pgbaton.failover.run;
 

@@ -18,27 +18,27 @@ import org.apache.kafka.common.record.TimestampType;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Sees to it that the brokers say when a record was written. On a topic with `CreateTime` its writer does, and
-/// that is the time by which a repetition is known and a revocation counts (rule D3). Nothing stops for it: that
-/// would take every lease away for a mistake in a setting.
+/// Ensures that the topics use `LogAppendTime`. With `CreateTime` the writer sets the timestamp, which is used to
+/// detect replays and to apply revocations (rule D3). A wrong setting is reported but does not stop the service,
+/// because that would end every lease.
 final class AppendTimes {
 
     private static final Logger LOG = LoggerFactory.getLogger(AppendTimes.class);
     private static final String SETTING = TopicConfig.MESSAGE_TIMESTAMP_TYPE_CONFIG;
     private static final String BY_BROKER = TimestampType.LOG_APPEND_TIME.name;
 
-    /// Asked once: brokers log each refusal, and the administrator is the one to act then.
+    /// Topics for which Kafka rejected the change. Brokers log each rejection, so it is left to the administrator.
     private final Set<String> forbidden = new HashSet<>();
 
     private volatile List<String> selfDated = List.of();
 
-    /// Topics that are set wrongly and could not be set right, as of the last look.
+    /// The topics that had the wrong setting at the last check and could not be repaired.
     List<String> selfDated() {
         return selfDated;
     }
 
     static String problem(String topic) {
-        return "on topic " + topic + " writers say themselves when they wrote, so old records can be written again:"
+        return "Topic " + topic + " uses producer timestamps, so old records can be replayed. Run:"
                 + " kafka-configs.sh --alter --topic " + topic + " --add-config " + SETTING + "=" + BY_BROKER;
     }
 
@@ -64,7 +64,7 @@ final class AppendTimes {
         AlterConfigOp change = new AlterConfigOp(new ConfigEntry(SETTING, BY_BROKER), AlterConfigOp.OpType.SET);
         try {
             admin.incrementalAlterConfigs(Map.of(topic, List.of(change))).all().get();
-            LOG.warn("topic {} had another {}: it has {} now", topic.name(), SETTING, BY_BROKER);
+            LOG.warn("Changed topic {}: set {} to {}", topic.name(), SETTING, BY_BROKER);
             return true;
         } catch (ExecutionException e) {
             if (!(e.getCause() instanceof RetriableException)) {

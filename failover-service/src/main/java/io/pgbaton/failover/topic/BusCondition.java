@@ -6,15 +6,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// What is wrong with the bus, as one instance sees it; nothing is when all is empty.
+/// The Kafka problems that one instance has detected. Everything is empty if there are none.
 ///
-/// @param missing topics that are not there
-/// @param differing how many partitions topics have that should have as many as all others
-/// @param selfDated topics on which writers say themselves when they wrote
-/// @param withoutOwner partitions that no failover service has had for longer than a lease
-/// @param strangers who has got such partitions, and is no failover service
-/// @param failed why the last transaction of a partition failed, where none was stored since
-/// @param leftOut events and copies of views that wait for their topic
+/// @param missing the missing topics
+/// @param differing the partition count of each topic that differs from the shared count
+/// @param selfDated the topics that use producer timestamps
+/// @param withoutOwner the partitions that have had no owner for longer than a lease
+/// @param strangers the group members that were assigned such partitions and are not failover services
+/// @param failed the last error of each partition whose most recent transaction failed
+/// @param leftOut the number of events and view copies that are waiting for their topic
 /// @param unsafe by topic, the settings that work but put records or failovers at risk
 public record BusCondition(
         List<String> missing,
@@ -45,11 +45,11 @@ public record BusCondition(
                         .add(topic)));
         return topicsByFinding.entrySet().stream()
                 .map(each -> "Unsafe Kafka " + (each.getValue().size() == 1 ? "topic " : "topics ")
-                        + String.join(", ", each.getValue()) + ": " + each.getKey() + " (docs/topics.md).")
+                        + String.join(", ", each.getValue()) + ": " + each.getKey() + " (docs/reference/topics.md).")
                 .toList();
     }
 
-    /// Whether some clusters have nobody who could decide for them.
+    /// Whether any cluster is left without decisions.
     public boolean stopsDecisions() {
         return !withoutOwner.isEmpty()
                 || TopicSurvey.NEEDED.stream()
@@ -57,28 +57,28 @@ public record BusCondition(
                         .anyMatch(topic -> missing.contains(topic) || differing.containsKey(topic));
     }
 
-    /// A line for each thing that is wrong, with what to do.
+    /// Returns one line per problem, with advice.
     public List<String> problems() {
         List<String> problems = new ArrayList<>();
-        missing.forEach(topic -> problems.add("topic " + topic
-                + " is missing: it is being made anew; if it stays away, the log of this service says why"));
+        missing.forEach(topic -> problems.add("Topic " + topic
+                + " is missing and is being recreated. If this persists, see the failover service's log."));
         new TreeMap<>(differing)
-                .forEach((topic, count) -> problems.add("topic " + topic + " has " + count
-                        + " partitions, not as many as the others: delete it, and it is made anew"));
+                .forEach((topic, count) -> problems.add("Topic " + topic + " has " + count
+                        + " partitions, which differs from the other topics. Delete it, and the failover service recreates it."));
         if (!withoutOwner.isEmpty()) {
-            problems.add("nobody decides for the clusters in partitions " + withoutOwner + ": "
+            problems.add("No failover service owns partitions " + withoutOwner + ", so their clusters cannot fail over. "
                     + (strangers.isEmpty()
-                            ? "see whether the failover services run and reach Kafka"
-                            : "Kafka's group " + KafkaSettings.GROUP + " has given them to " + strangers
-                                    + ", which is no failover service of this version: end it, and let nobody else join"
-                                    + " that group (docs/kafka.md)"));
+                            ? "Check that the failover services are running and can reach Kafka."
+                            : "The consumer group " + KafkaSettings.GROUP + " has assigned them to " + strangers
+                                    + ", which is not a failover service of this version. Stop that client and restrict access to"
+                                    + " the group (docs/installation/kafka.md)."));
         }
         new TreeMap<>(failed)
-                .forEach((partition, why) -> problems.add("the last transaction of partition " + partition + " failed: "
-                        + why + "; it is tried again with the next decision"));
+                .forEach((partition, why) -> problems.add("The last transaction of partition " + partition + " failed: "
+                        + why + ". It is retried with the next decision."));
         selfDated.stream().map(AppendTimes::problem).forEach(problems::add);
         if (leftOut > 0) {
-            problems.add(leftOut + " events and copies of views wait for their topic, and are sent when it is back");
+            problems.add(leftOut + " events and view copies are queued and will be sent when their topic is available.");
         }
         return problems;
     }

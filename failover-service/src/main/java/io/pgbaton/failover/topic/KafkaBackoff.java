@@ -6,12 +6,12 @@ import java.util.Locale;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Waits for a bus that is not there: backs off, says so once in ten seconds, ends when the service does.
+/// Exponential backoff while Kafka is unavailable. It logs at most once in ten seconds and can be interrupted.
 public final class KafkaBackoff {
 
     private static final Logger LOG = LoggerFactory.getLogger(KafkaBackoff.class);
     private static final Duration SAY_AGAIN = Duration.ofSeconds(10);
-    /// Asking is cheap, and every cluster waits for it.
+    /// Kept short, because a retry is cheap and every cluster waits for it.
     private static final long LONGEST_MILLIS = 500;
 
     private final String bootstrapServers;
@@ -26,7 +26,7 @@ public final class KafkaBackoff {
         Thread.sleep(sayAndBackOff(what, why));
     }
 
-    /// Those who wait for the same bus may share it: one line for all of them.
+    /// Threads that share an instance also share its log rate limit.
     private synchronized long sayAndBackOff(String what, Exception why) {
         if (System.nanoTime() - saidAt >= SAY_AGAIN.toNanos()) {
             saidAt = System.nanoTime();
@@ -34,7 +34,7 @@ public final class KafkaBackoff {
                     "{}",
                     String.format(
                             Locale.ROOT,
-                            "waiting for Kafka at %s: %s: %s",
+                            "Waiting for Kafka at %s: %s: %s",
                             bootstrapServers,
                             what,
                             BusProblem.of(why)));

@@ -11,12 +11,12 @@ import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.CooperativeStickyAssignor;
 import org.apache.kafka.clients.producer.ProducerConfig;
 
-/// Where the bus is, and what a failover needs of Kafka's clients beside what all parts do.
+/// The Kafka address and the client settings that the failover service needs in addition to the shared ones.
 ///
 /// @param replicationFactor for new topics; if empty, it is derived from the size of the Kafka cluster
 public record KafkaSettings(BusAddress bus, int partitions, OptionalInt replicationFactor) {
 
-    /// The consumer group, the clients' name, and what transactional ids begin with.
+    /// The consumer group, the client ID and the prefix of the transactional IDs.
     static final String GROUP = "pgbaton-failover";
 
     /// Ten years, in milliseconds.
@@ -50,7 +50,7 @@ public record KafkaSettings(BusAddress bus, int partitions, OptionalInt replicat
         return soon(ClientSettings.admin(bus, GROUP));
     }
 
-    /// Every cluster waits for what is asked here.
+    /// Retries quickly, because every cluster waits for these requests.
     private static Map<String, Object> soon(Map<String, Object> settings) {
         settings.put(CommonClientConfigs.RETRY_BACKOFF_MS_CONFIG, 50);
         settings.put(CommonClientConfigs.RETRY_BACKOFF_MAX_MS_CONFIG, 250);
@@ -59,9 +59,10 @@ public record KafkaSettings(BusAddress bus, int partitions, OptionalInt replicat
 
     public Map<String, Object> consumer() {
         Map<String, Object> settings = soon(ClientSettings.consumer(bus, GROUP));
-        // a log that lost records is a reason to take over anew, not to read on from anywhere
+        // lost records must cause a new takeover, not a silent offset reset
         settings.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "none");
-        // a broker that stands still keeps its connections: only this tells that another leads its partitions now
+        // a stalled broker keeps its connections open, so only a timeout reveals that its partitions have a new
+        // leader
         settings.put(ConsumerConfig.REQUEST_TIMEOUT_MS_CONFIG, 3000);
         settings.put(ConsumerConfig.METADATA_MAX_AGE_CONFIG, METADATA_MAX_AGE_MILLIS);
         settings.put(ConsumerConfig.MAX_POLL_RECORDS_CONFIG, 2000);
@@ -104,13 +105,13 @@ public record KafkaSettings(BusAddress bus, int partitions, OptionalInt replicat
         settings.put(ProducerConfig.TRANSACTION_TIMEOUT_CONFIG, 10_000);
         // there is one producer per partition, which is too many for frequent metadata requests
         settings.remove(ProducerConfig.METADATA_MAX_AGE_CONFIG);
-        // a transaction right after another is asked to come again while the first one's markers are written
+        // a transaction that directly follows another is retried until the first one's markers are written
         settings.put(CommonClientConfigs.RETRY_BACKOFF_MS_CONFIG, 5);
         settings.put(CommonClientConfigs.RETRY_BACKOFF_MAX_MS_CONFIG, 200);
-        // a failover may be the first transaction for months: what it needs to know and what it needs open stays so
+        // a failover may be the first transaction in months, so keep the metadata and the connections
         settings.put(ProducerConfig.METADATA_MAX_IDLE_CONFIG, FOR_EVER);
         settings.put(CommonClientConfigs.CONNECTIONS_MAX_IDLE_MS_CONFIG, FOR_EVER);
-        // bounds the commit, and the first start against a broker that must make its transaction log
+        // limits the commit, and the first start against a broker that must create its transaction log
         settings.put(ProducerConfig.MAX_BLOCK_MS_CONFIG, 5000);
         return settings;
     }

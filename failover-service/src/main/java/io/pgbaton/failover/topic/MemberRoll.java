@@ -8,10 +8,11 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/// Which members of the group of owners are failover services. Each says so on the bus, signed as all that it
-/// writes; whoever else joins the group gets partitions too, and decides for none of them.
+/// Tracks which members of the consumer group are failover services. Each instance announces its member ID in a
+/// signed record. Any other client that joins the group is also assigned partitions, but makes no decisions for
+/// them.
 ///
-/// They speak when one is new, and as long as there is a member that nobody has heard of.
+/// Instances send introductions when one of them is new, and for as long as the group has an unverified member.
 public final class MemberRoll {
 
     private static final Duration AGAIN = Duration.ofMillis(500);
@@ -23,11 +24,10 @@ public final class MemberRoll {
     private boolean asked;
     private @Nullable MonotonicTime spoke;
 
-    /// `member` is the id that the group has given to this instance; who `asks` wants to hear those of the
-    /// others.
+    /// `member` is the sender's member ID. If `asks` is true, the other instances reply with theirs.
     public record Introduction(String member, boolean asks) {}
 
-    /// What this instance has to say now, as `member` of the group; used by the thread that reads.
+    /// Returns the introduction that this instance should send now, if any. Called on the decision thread.
     public Optional<Introduction> due(String member, MonotonicTime now) {
         self = member;
         boolean isNew = !known.contains(member);
@@ -44,7 +44,7 @@ public final class MemberRoll {
         return Optional.of(new Introduction(member, !answers));
     }
 
-    /// Somebody has introduced himself; used by the thread that reads.
+    /// Records an introduction. Called on the decision thread.
     public void read(byte @Nullable [] value) {
         if (value != null
                 && JsonCodec.read(value, Introduction.class)
@@ -54,7 +54,7 @@ public final class MemberRoll {
         }
     }
 
-    /// Whether nobody has heard of this member. Who does not even hear himself cannot tell.
+    /// Whether `member` has not introduced itself. Always false until this instance has read its own introduction.
     boolean isStranger(String member) {
         return known.contains(self) && !known.contains(member);
     }

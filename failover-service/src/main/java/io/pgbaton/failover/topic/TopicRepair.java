@@ -82,7 +82,7 @@ final class TopicRepair {
             if (!(e.getCause() instanceof RetriableException)) {
                 rejected.add(description.topicId());
                 LOG.warn(
-                        "Failed to repair auto-created topic {}: {}. Repair it manually (docs/topics.md).",
+                        "Failed to repair auto-created topic {}: {}. Repair it manually (docs/reference/topics.md).",
                         topic.topicName(),
                         BusProblem.of(e));
             }

@@ -33,7 +33,7 @@ import org.slf4j.LoggerFactory;
 public final class TopicSetup {
 
     private static final Logger LOG = LoggerFactory.getLogger(TopicSetup.class);
-    /// Looks, 50 ms apart.
+    /// The checks are 50 ms apart.
     private static final int VISIBLE_AFTER = 60;
 
     private final Admin admin;
@@ -84,7 +84,7 @@ public final class TopicSetup {
         Map<Topic, String> failures = mend(survey(shared));
         TopicSurvey found = survey(shared);
         for (int again = 0; again < VISIBLE_AFTER && isIncomplete(found, failures.keySet()); again++) {
-            // a broker may not know yet what the controller has made
+            // a broker may not yet know a topic that the controller has created
             Thread.sleep(50);
             found = survey(shared);
         }
@@ -151,7 +151,7 @@ public final class TopicSetup {
         return Arrays.stream(Topic.values()).map(Topic::topicName).toList();
     }
 
-    /// All in one request: a broker makes a hundred partitions at once as fast as twenty.
+    /// Uses one request, because a broker creates a hundred partitions as fast as twenty.
     private Map<Topic, String> create(TopicSurvey found, ReplicationFactor factor) throws InterruptedException {
         Map<String, KafkaFuture<Void>> results = admin.createTopics(found.missing().stream()
                         .map(topic -> new NewTopic(topic.topicName(), found.shared(), (short) factor.replicas())

@@ -10,10 +10,10 @@ import java.util.Set;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.Uuid;
 
-/// Which topics are there, as Kafka said at one moment, and whether each has the partition count that all share.
+/// A snapshot of the existing topics and of the partition count that they should share.
 public record TopicSurvey(int shared, Map<Topic, TopicDescription> there) {
 
-    /// Nobody can decide without these; all others are done without while they are away.
+    /// No decision is possible without these topics. The service can run without the others.
     public static final Set<Topic> NEEDED = Set.copyOf(EnumSet.of(Topic.HEARTBEATS, Topic.DECISIONS));
 
     public TopicSurvey {
@@ -28,7 +28,7 @@ public record TopicSurvey(int shared, Map<Topic, TopicDescription> there) {
         return there.containsKey(topic);
     }
 
-    /// Zero when it is not there.
+    /// Zero if the topic is missing.
     int countOf(Topic topic) {
         return of(topic).map(description -> description.partitions().size()).orElse(0);
     }
@@ -42,7 +42,7 @@ public record TopicSurvey(int shared, Map<Topic, TopicDescription> there) {
                 .orElse(0);
     }
 
-    /// Whether a record can be taken there: the partition exists, and somebody leads it.
+    /// Whether the partition exists and has a leader.
     boolean takes(Topic topic, int partition) {
         return partition < countOf(topic)
                 && of(topic)

@@ -27,8 +27,8 @@ import org.apache.kafka.common.errors.InterruptException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Looks after the topics once a second, on a thread of its own: makes anew what is gone, and knows what has to be done
-/// without meanwhile. A look that Kafka does not answer changes nothing.
+/// Checks the topics once a second on a dedicated thread. It recreates missing topics and tracks which ones are
+/// unavailable. A check that Kafka does not answer changes nothing.
 public final class TopicWatch implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(TopicWatch.class);
@@ -69,13 +69,13 @@ public final class TopicWatch implements AutoCloseable {
         return members;
     }
 
-    /// Takes what was found at a start, whose partition count is the one to keep from now on.
+    /// Records the survey taken at the start of a run. Its partition count applies for the whole run.
     public synchronized void keep(TopicSurvey start) {
         found = Optional.of(start);
         atStart = found;
     }
 
-    /// Ignores a survey that was under way while a run started: it may be older than that run's own.
+    /// Ignores a survey that was in progress while a run started, because it may be older than that run's own.
     private synchronized void replace(TopicSurvey before, TopicSurvey next) {
         if (found.filter(before::equals).isPresent()) {
             found = Optional.of(next);
@@ -115,12 +115,12 @@ public final class TopicWatch implements AutoCloseable {
         return found.filter(survey -> survey.has(topic)).isPresent();
     }
 
-    /// Whether a record can be written there, as far as is known.
+    /// Whether the partition was writable at the last check.
     public boolean takes(Topic topic, int partition) {
         return found.filter(survey -> survey.takes(topic, partition)).isPresent();
     }
 
-    /// Whether one of the topics with views is another than when this was asked last.
+    /// Whether the decision log or the views topic was recreated since the last call.
     public synchronized boolean hasLostViews() {
         List<Uuid> now = Stream.of(Topic.DECISIONS, Topic.VIEWS)
                 .flatMap(topic -> found.flatMap(survey -> survey.idOf(topic)).stream())
@@ -134,7 +134,7 @@ public final class TopicWatch implements AutoCloseable {
         return others;
     }
 
-    /// `failed` and `leftOut` are what the writers say.
+    /// `failed` and `deferred` come from the partition writers.
     public BusCondition condition(Map<Integer, String> failed, int leftOut) {
         List<Topic> missing = found.map(TopicSurvey::missing).orElse(List.of());
         Map<String, Integer> differing = found.map(survey ->
@@ -161,7 +161,7 @@ public final class TopicWatch implements AutoCloseable {
             } catch (InterruptedException | InterruptException _) {
                 Thread.currentThread().interrupt();
             } catch (KafkaException e) {
-                LOG.debug("no look at the topics: {}", BusProblem.of(e));
+                LOG.debug("Failed to check the topics: {}", BusProblem.of(e));
             }
         }
     }
@@ -192,7 +192,7 @@ public final class TopicWatch implements AutoCloseable {
             repair.advance(admin, now, configs);
             lookForOwners(admin, now.shared());
         } catch (ExecutionException e) {
-            LOG.debug("no look at the topics: {}", BusProblem.of(e));
+            LOG.debug("Failed to check the topics: {}", BusProblem.of(e));
         }
     }
 
@@ -244,7 +244,7 @@ public final class TopicWatch implements AutoCloseable {
     public void close() {
         thread.interrupt();
         try {
-            // one that was never started cannot be waited for
+            // join fails on a thread that was never started
             if (thread.isAlive()) {
                 thread.join(END_PATIENCE);
             }

@@ -5,13 +5,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/// A phase of a change of the primary, in milliseconds since the old one was last known well.
+/// One phase of a change of primary, in milliseconds since the old primary was last known to be writable.
 public record ChangePhase(String name, long from, long to) {
 
-    /// In their order. An event's data say when each was over.
+    /// The phases in order. An event's data contains the end time of each.
     public static final List<String> NAMES = List.of("detected", "frozen", "answered", "decided", "promoted");
 
-    /// Those that the event knows: a service that was started in between lacks some.
+    /// Returns the phases that the event contains. Some are missing if the service restarted during the change.
     public static List<ChangePhase> of(ClusterEvent event) {
         List<ChangePhase> phases = new ArrayList<>();
         long before = 0;

@@ -8,12 +8,12 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// The spans of a change of the primary, by the event that tells of its end: the whole, and below it each phase.
+/// The spans of a change of primary, built from its final event: a root span with one child per phase.
 record ChangeSpans(ClusterEvent event, Traceparent trace, String name) {
 
     private static final int INTERNAL = 1;
 
-    /// Empty for an event that ends no change, or belongs to no trace.
+    /// Returns empty if the event does not complete a change or has no trace context.
     static Optional<ChangeSpans> of(ClusterEvent event) {
         Optional<String> name = event.knownKind().flatMap(kind -> switch (kind) {
             case FAILOVER_PROMOTE -> Optional.of("failover");
@@ -33,7 +33,7 @@ record ChangeSpans(ClusterEvent event, Traceparent trace, String name) {
         return spans;
     }
 
-    /// The event is told at the end, which is `length` milliseconds after the first sign.
+    /// The event's time is the end of the change, `length` milliseconds after its start.
     private OtlpSpan span(String id, @Nullable String parent, ChangePhase phase, long length) {
         Instant begun = event.at().minusMillis(length);
         return new OtlpSpan(

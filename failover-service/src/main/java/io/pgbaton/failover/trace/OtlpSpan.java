@@ -6,8 +6,8 @@ import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// A span as OpenTelemetry's protocol has it in JSON (OTLP 1, `opentelemetry.proto.trace.v1.Span`). Times are
-/// nanoseconds since 1970, as text; `kind` is 1 for what happens inside a service.
+/// A span in the OTLP JSON format (OTLP 1, `opentelemetry.proto.trace.v1.Span`). Times are nanoseconds since 1970,
+/// as strings. A `kind` of 1 is an internal span.
 record OtlpSpan(
         String traceId,
         String spanId,
@@ -19,7 +19,7 @@ record OtlpSpan(
         List<Attribute> attributes,
         Status status) {
 
-    /// A text, by the name of its kind.
+    /// A string attribute. The key of `value` is the name of its type.
     record Attribute(String key, Map<String, String> value) {
 
         static Attribute of(String key, Object value) {
@@ -27,7 +27,7 @@ record OtlpSpan(
         }
     }
 
-    /// 1 when it went well, 2 when it did not.
+    /// 1 is OK and 2 is an error.
     record Status(int code) {}
 
     static String nanos(Instant time) {

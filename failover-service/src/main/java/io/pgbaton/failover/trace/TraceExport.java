@@ -17,8 +17,8 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Sends each change of the primary as a trace to an OpenTelemetry collector (OTLP over HTTP, in JSON). Nobody who
-/// decides waits for it: what the collector does not take in three attempts is dropped, and said.
+/// Exports each change of primary as a trace to an OpenTelemetry collector (OTLP over HTTP, in JSON). It never
+/// blocks the decision thread. After three failed attempts, a trace is dropped and a warning is logged.
 public final class TraceExport implements Consumer<ClusterEvent>, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(TraceExport.class);
@@ -35,14 +35,14 @@ public final class TraceExport implements Consumer<ClusterEvent>, AutoCloseable 
     private final BlockingQueue<ChangeSpans> waiting = new ArrayBlockingQueue<>(BACKLOG);
     private final Thread thread;
 
-    /// `endpoint` is what OpenTelemetry calls so, `http://HOST:4318`; `headers` may have a login.
+    /// `endpoint` is the OTLP endpoint, `http://HOST:4318`. `headers` may contain credentials.
     public record Collector(URI endpoint, Map<String, String> headers) {
 
-        /// Throws [IllegalArgumentException] that says what would be right.
+        /// Throws [IllegalArgumentException] if `endpoint` is not an HTTP or HTTPS URL.
         public static Collector of(String endpoint, Map<String, String> headers) {
             URI base = URI.create(endpoint.strip());
             if (base.getHost() == null || !("http".equals(base.getScheme()) || "https".equals(base.getScheme()))) {
-                throw new IllegalArgumentException("\"" + endpoint + "\" is no address: write http://HOST:4318");
+                throw new IllegalArgumentException("\"" + endpoint + "\" is not a valid address: use http://HOST:4318");
             }
             return new Collector(base, headers);
         }
@@ -63,7 +63,7 @@ public final class TraceExport implements Consumer<ClusterEvent>, AutoCloseable 
         this.thread = Thread.ofPlatform().daemon().name("pgbaton-traces").start(this::run);
     }
 
-    /// Takes what ends a change, and lets go by all else.
+    /// Queues an event that completes a change of primary, and ignores all others.
     @Override
     public void accept(ClusterEvent event) {
         ChangeSpans.of(event).ifPresent(waiting::offer);
@@ -103,10 +103,10 @@ public final class TraceExport implements Consumer<ClusterEvent>, AutoCloseable 
             }
             Thread.sleep(Duration.ofSeconds(attempt));
         }
-        LOG.warn("{} traces are dropped: the collector at {} does not take them ({})", changes.size(), collector, why);
+        LOG.warn("Failed to export {} traces to the collector at {}, dropping them: {}", changes.size(), collector, why);
     }
 
-    /// Gives what waits a moment to get out.
+    /// Waits briefly for queued traces to be sent.
     @Override
     public void close() {
         try {

@@ -21,9 +21,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/// A cluster of three that does not exist is registered, loses its primary's server, then its host, and is switched
-/// over. The code is that of the service, its clock is made up and its bus lies in memory: nothing of it is seen by
-/// anybody. The first failover of a process took twice as long as the fifth, for classes and call sites alone.
+/// Warms up the decision code with a simulated three-node cluster. The cluster is registered, loses its primary's
+/// server, loses a host and is switched over. It uses the real decision code with a simulated clock and an
+/// in-memory Kafka, and has no visible effect.
+///
+/// Without it, the first failover of a process takes twice as long as the fifth, because of class loading and
+/// call-site linking.
 public final class DecisionWarmUp {
 
     private static final Duration STEP = Duration.ofMillis(50);
@@ -52,7 +55,7 @@ public final class DecisionWarmUp {
                 new FleetRun.Told(new RequestLedger(), new Explanations()));
     }
 
-    /// How many of the four scenes came to their end: all of them, unless the rules are uncommon.
+    /// Returns how many of the four scenarios completed. All do, unless the rules are unusual.
     public static int play(FailoverRules rules, Meters meters) {
         return new DecisionWarmUp(rules, meters).play();
     }
@@ -73,7 +76,7 @@ public final class DecisionWarmUp {
         return reached;
     }
 
-    /// Whether somebody is primary under that term or a newer one, and all is quiet.
+    /// Runs until the cluster is steady under `term` or a newer one, and returns whether that happened.
     private boolean settled(long term) {
         int until = steps + MOST_STEPS;
         while (steps < until && !isSteady(term)) {

@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/// A bus in memory, of one partition. What goes over it is written and read as on the real one.
+/// An in-memory replacement for Kafka with one partition. Records are serialized and parsed as in production.
 final class InMemoryBus implements Bus, Journal, MarkerSender {
 
     private final List<MadeUpAgent> agents;
@@ -50,7 +50,7 @@ final class InMemoryBus implements Bus, Journal, MarkerSender {
         waiting.add(new Inbound.RequestIn(0, request));
     }
 
-    /// The agents' own records in the decision log.
+    /// Appends the agents' claims to the decision log.
     void claims() {
         agents.forEach(agent -> agent.claims().ifPresent(this::append));
     }

@@ -20,8 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// An agent and its server that do not exist: it says and answers what the protocol has it say, and there is nothing
-/// behind it.
+/// A simulated agent and server for the warm-up. It sends the reports and responses that the protocol requires.
 final class MadeUpAgent {
 
     private static final SystemId SYSTEM = new SystemId("1");
@@ -52,18 +51,18 @@ final class MadeUpAgent {
         return node;
     }
 
-    /// Its postmaster died; the agent saw it and gave the lease back (rule L4).
+    /// Simulates a postmaster crash, after which the agent releases the lease (rule L4).
     void crash() {
         fence();
         state = ServerState.CRASHED;
     }
 
-    /// Its host is lost: nothing is heard of it any more.
+    /// Simulates the loss of the host. The agent stops reporting.
     void lose() {
         gone = true;
     }
 
-    /// Its host is back.
+    /// Simulates the return of the host.
     void comeBack() {
         gone = false;
         fence();
@@ -106,7 +105,7 @@ final class MadeUpAgent {
                 new Heartbeat.Server(state, runs ? role : null, SYSTEM, runs ? wal : null, runs ? replication : null));
     }
 
-    /// What it says to a decision that has come to stand in the log.
+    /// Returns the agent's responses to a record from the decision log.
     List<Report> read(Decision decision) {
         return switch (decision) {
             case Decision.ViewChanged changed -> enter(changed.view());
@@ -162,7 +161,7 @@ final class MadeUpAgent {
                 fenced = Term.highest(fenced, fence.term());
                 fence();
             }
-            // nobody asks for these here
+            // the warm-up never sends these commands
             case Decision.Clone _, Decision.Start _, Decision.Stop _, Decision.Serve _ -> {}
         }
         return says();
@@ -178,7 +177,7 @@ final class MadeUpAgent {
                 .orElse(timeline);
     }
 
-    /// What it wants written into the decision log, once.
+    /// Returns the claim to write to the decision log, once.
     Optional<Decision.Claim> claims() {
         boolean due = claim != null && !sent && !gone;
         sent = true;

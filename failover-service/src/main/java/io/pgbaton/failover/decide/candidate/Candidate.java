@@ -5,8 +5,8 @@ import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.report.FreezeAnswer;
 import io.pgbaton.contracts.report.NodeProfile;
 
-/// A node that promised the election's term, with the final position it promised at. `refused` by its own
-/// `failover_validation_command`, it is not promoted unasked.
+/// A node that promised the election's term, with its final WAL position. `refused` is true if its
+/// `failover_validation_command` rejected it, in which case it is not promoted automatically.
 public record Candidate(NodeId node, NodeProfile profile, FreezeAnswer.Position position, boolean refused) {
 
     public Candidate(NodeId node, NodeProfile profile, FreezeAnswer.Position position) {

@@ -12,10 +12,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
-/// Ranks the nodes that promised (rule F5): newest timeline, furthest LSN, what stands between it and its first write,
-/// priority, the old primary's location, lowest node id. `knownEnd` is the furthest position the old primary ever
-/// named, empty when it named none.
-/// `barred` are those that may not be chosen whatever they hold.
+/// Ranks the nodes that promised (rule F5) by newest timeline, furthest LSN, least WAL to replay, priority, the old
+/// primary's location and lowest node ID.
+///
+/// `knownEnd` is the furthest position that the old primary reported, if any. The nodes in `excluded` cannot be
+/// chosen, regardless of their position.
 public record CandidateRanking(
         long maximumLag,
         Optional<Lsn> knownEnd,
@@ -58,7 +59,8 @@ public record CandidateRanking(
         return candidate.profile().election().location().equals(location);
     }
 
-    /// The operator's choice stands unless another holds more: a switchover must lose nothing.
+    /// Returns the operator's choice unless another candidate has more WAL, because a switchover must not lose
+    /// data.
     private Optional<Candidate> choose(List<Candidate> eligible) {
         Optional<Candidate> best = eligible.stream().findFirst();
         return best.flatMap(first -> named(eligible)
@@ -104,7 +106,7 @@ public record CandidateRanking(
                 .orElseThrow();
     }
 
-    /// Bytes that this candidate lacks of what is known to have been written.
+    /// Returns how many bytes this candidate is behind the furthest known WAL position.
     private long behind(Candidate candidate, List<Candidate> all) {
         Lsn end = all.stream().map(Candidate::furthest).reduce(knownEnd.orElse(candidate.furthest()), Lsn::furthest);
         return end.bytesAheadOf(candidate.furthest());
@@ -147,7 +149,7 @@ public record CandidateRanking(
         List<String> said = weighed.stream()
                 .map(one -> one.name() + " " + one.end() + " " + (one.chosen() ? "chosen" : one.why()))
                 .toList();
-        return said.isEmpty() ? "nobody promised" : String.join("; ", said);
+        return said.isEmpty() ? "no standby promised" : String.join("; ", said);
     }
 
     private String whyNot(Candidate candidate, List<Candidate> ranked, Optional<Candidate> chosen) {
@@ -157,14 +159,14 @@ public record CandidateRanking(
                     case MANUAL -> "has failover=manual";
                     case OLDER_TIMELINE ->
                         "is on timeline " + candidate.position().timeline() + ", older than " + newest(ranked);
-                    case GRANT_NOT_NEEDED -> "is new to the cluster: the lost primary may not know of it yet";
-                    case NOT_SYNCHRONOUS -> "is not sure to have every acknowledged commit";
+                    case GRANT_NOT_NEEDED -> "joined recently, so the lost primary may not know it yet";
+                    case NOT_SYNCHRONOUS -> "may lack acknowledged commits";
                     case LAG_UNKNOWN -> "is behind by an unknown amount";
                     case REFUSED_BY_VALIDATION -> "was refused by failover_validation_command";
                     case LAG ->
                         String.format(
                                 Locale.ROOT,
-                                "behind by %d bytes, above the limit of %d",
+                                "is behind by %d bytes, above the limit of %d",
                                 behind(candidate, ranked),
                                 maximumLag);
                 })
@@ -174,19 +176,19 @@ public record CandidateRanking(
     private String lostTo(Candidate candidate, Candidate winner) {
         long gap = winner.furthest().bytesAheadOf(candidate.furthest());
         if (gap > 0) {
-            return "behind by " + gap + " bytes";
+            return "is behind by " + gap + " bytes";
         }
         if (initiator instanceof ElectionInitiator.ByOperator(NodeId to)
                 && winner.node().equals(to)) {
-            return "was not named";
+            return "was not the requested node";
         }
         if (ReplayLeft.of(candidate).compareTo(ReplayLeft.of(winner)) > 0) {
-            return "would take longer" + ReplayLeft.words(candidate);
+            return "would take longer to promote" + ReplayLeft.words(candidate);
         }
         int priority = candidate.profile().election().priority();
         if (priority < winner.profile().election().priority()) {
-            return "has the lower priority " + priority;
+            return "has the lower priority of " + priority;
         }
-        return isAtLocation(winner) && !isAtLocation(candidate) ? "is at another location" : "has the higher node id";
+        return isAtLocation(winner) && !isAtLocation(candidate) ? "is in a different location" : "has a higher node ID";
     }
 }

@@ -13,10 +13,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// Who is sure to have every acknowledged commit (rules F5, S3). `inForce` are the sets of standbys that commits may
-/// have waited for; a commit is acknowledged when it is on some `required` of one of them. So when enough of each have
-/// promised, the furthest of those has everything. Empty: nothing was promised to anybody, or a person accepts the
-/// loss.
+/// Determines which candidates are guaranteed to have every acknowledged commit (rules F5, S3).
+///
+/// `activeSets` are the synchronous sets that commits may have waited for. A commit is acknowledged once `required`
+/// members of one set have it. When enough members of each set have promised, the furthest of them therefore has
+/// every commit. The list is empty if replication was asynchronous or an operator accepted the loss.
 public record CommitProof(List<ClusterPolicy.Synchronous> inForce, List<Candidate> promised) {
 
     private static final Comparator<Candidate> POSITION = Comparator.comparing(
@@ -28,7 +29,7 @@ public record CommitProof(List<ClusterPolicy.Synchronous> inForce, List<Candidat
         return new CommitProof(lossAccepted ? List.of() : situation.confirming(), answers.promised());
     }
 
-    /// Too few have promised to know.
+    /// Whether too few synchronous standbys have promised for a proof.
     public boolean isMissing() {
         return !areCoveredBy(inForce, promised.stream().map(Candidate::node).collect(Collectors.toSet()));
     }
@@ -45,7 +46,8 @@ public record CommitProof(List<ClusterPolicy.Synchronous> inForce, List<Candidat
         return barred;
     }
 
-    /// As far as each member of each set, also those that may not be chosen for another reason.
+    /// Whether the candidate is at least as far as every member of every set, including those that are
+    /// disqualified.
     private boolean hasEverything(Candidate candidate) {
         Optional<Candidate> furthest =
                 promised.stream().filter(other -> isInAny(other.node())).max(POSITION);
@@ -58,7 +60,7 @@ public record CommitProof(List<ClusterPolicy.Synchronous> inForce, List<Candidat
         return inForce.stream().anyMatch(set -> set.has(node));
     }
 
-    /// Of the former primaries only the last one is sure to have what was acknowledged under it.
+    /// Only the last of the former primaries is guaranteed to have the commits that it acknowledged.
     public List<Candidate> formers(Situation situation, List<Candidate> lastResort) {
         return lastResort.stream()
                 .filter(former -> inForce.isEmpty() || situation.view().isPrimary(former.node()))

@@ -1,6 +1,6 @@
 package io.pgbaton.failover.decide.candidate;
 
-/// Why a node that promised may not be chosen.
+/// The reason why a node that promised cannot be chosen.
 public enum Disqualification {
     PRIORITY_ZERO,
     MANUAL,
@@ -8,10 +8,11 @@ public enum Disqualification {
     LAG,
     /// The old primary's last position is unknown, so the lag limit cannot be checked (rule F5b).
     LAG_UNKNOWN,
-    /// The lost primary may hold its lease by others' grants: this one was not asked (rule M1).
+    /// The lost primary did not need this node's grant, so it may still hold its lease through other grants (rule
+    /// M1).
     GRANT_NOT_NEEDED,
-    /// It need not have every acknowledged commit (rule F5).
+    /// The node may lack acknowledged commits (rule F5).
     NOT_SYNCHRONOUS,
-    /// `failover_validation_command` said no.
+    /// `failover_validation_command` rejected the node.
     REFUSED_BY_VALIDATION
 }

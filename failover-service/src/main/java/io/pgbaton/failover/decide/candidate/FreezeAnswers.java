@@ -16,9 +16,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// The answers to an open election (rules F3, F4): who promised, who still hears the primary, who is missing of
-/// those that must be asked. `lastResort` are former primaries that promised, fenced: chosen only when no standby
-/// can be.
+/// The responses to an open election (rules F3, F4): the standbys that promised, those that are still in contact
+/// with the primary (`alive`), and the electable ones that have not responded (`missing`).
+///
+/// `formerPrimaries` are fenced former primaries that promised. They are chosen only if no standby can be.
 public record FreezeAnswers(
         List<Candidate> promised, List<NodeId> alive, List<NodeId> missing, List<Candidate> lastResort) {
 
@@ -49,15 +50,15 @@ public record FreezeAnswers(
         } else if (candidate.isPresent()) {
             candidate.filter(one -> !hasLeft(situation, one.position())).ifPresent(promised::add);
         } else if (answer.isPresent() && situation.isHeard(member.node())) {
-            // an agent that said "alive" and then fell silent says nothing any more
+            // an "alive" response is ignored once its agent has gone silent
             alive.add(member.node());
         } else if (member.electable()) {
             missing.add(member.node());
         }
     }
 
-    /// Standbys that had left the primary before it was lost lack what it acknowledged since. They may be all that
-    /// is left, and then it is for a person to say so: as long as no other one has promised.
+    /// Standbys that were detached before the primary was lost lack its later commits. They are candidates only if
+    /// an operator accepted the loss and no voter has promised.
     private static boolean mayStand(Situation situation, ClusterView.Member member, Term next) {
         return situation.mayVote(member)
                 || (isAnyLossAccepted(situation)
@@ -78,8 +79,8 @@ public record FreezeAnswers(
         return situation.view().phase() instanceof Phase.Freezing freezing && freezing.cause() == Reason.LOSS_ACCEPTED;
     }
 
-    /// It is on a timeline that no election has opened: somebody promoted it by hand, and it has parted from
-    /// the primary however far it goes. Only who accepts any loss may want it.
+    /// Whether the node is on a timeline that no election opened. It was promoted manually and has diverged from
+    /// the primary, whatever its position. It is a candidate only if an operator accepted the loss.
     public static boolean hasLeft(Situation situation, FreezeAnswer.Position position) {
         Timeline last = situation.view().reign().timeline();
         return last != null
@@ -87,7 +88,7 @@ public record FreezeAnswers(
                 && position.timeline().compareTo(last) > 0;
     }
 
-    /// It was primary last, and has given that back: it has all that was written.
+    /// Whether the node was the last primary and has released its lease. It then has all WAL that was written.
     public static boolean wasPrimary(Situation situation, NodeEvidence node) {
         Optional<Heartbeat> heartbeat = node.heartbeat();
         return situation
@@ -111,9 +112,9 @@ public record FreezeAnswers(
         return missing.isEmpty() && alive.isEmpty() && !promised.isEmpty();
     }
 
-    /// The same without those that `admission` keeps out: of the former primaries only the last one may be chosen
-    /// when the lease may still be held, since nobody ever asked the others for a grant. Standbys that are kept out
-    /// stay in, so that their place in the ranking is told.
+    /// Returns these responses without the former primaries that cannot be chosen. While the lease may still be
+    /// held, only the last primary can be chosen, because the others were never asked for a grant. Excluded
+    /// standbys are kept, so that the ranking can report on them.
     public FreezeAnswers admitted(Situation situation, LeaseEndProof leaseEnd) {
         List<Candidate> former = lastResort.stream()
                 .filter(candidate -> situation.view().isPrimary(candidate.node()) || leaseEnd.certain())
@@ -121,7 +122,7 @@ public record FreezeAnswers(
         return new FreezeAnswers(promised, alive, missing, former);
     }
 
-    /// Promised, as a standby.
+    /// Whether `node` promised as a standby.
     public boolean isStandby(NodeId node) {
         return promised.stream().anyMatch(candidate -> candidate.node().equals(node));
     }

@@ -14,12 +14,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Whose promise ends what the lost primary may still hold (rules F5, M1). A lease that is over for certain leaves
-/// everybody; one that has only lapsed on the bus may be held by the grants of the followers that the primary
-/// knows of, and only such a one, by promising, has taken its grant back.
+/// Determines whose promise ends the lease that the lost primary may still hold (rules F5, M1).
 ///
-/// `extendedBy` is the reason why the primary may still extend its lease although full renewals have ended (rules L8,
-/// L9). While it is present, no other node may be chosen.
+/// If the lease has certainly ended, any node can be chosen. If it has only lapsed on Kafka, the primary may still
+/// hold it through grants from the standbys that it knows. Only such a standby withdraws a grant by promising.
+///
+/// `extendedBy` is the reason why the primary may still extend its lease although full renewals have ended (rules
+/// L8, L9). While it is present, no other node may be chosen.
 public record LeaseEndProof(Situation situation, boolean certain, Optional<Reason> extendedBy) {
 
     public static LeaseEndProof to(Situation situation, Phase.Freezing freezing) {
@@ -38,8 +39,8 @@ public record LeaseEndProof(Situation situation, boolean certain, Optional<Reaso
                 extension.mayHoldMajority() ? Optional.of(Reason.GRACE_PERIOD) : Optional.empty());
     }
 
-    /// A failed candidate that promised the next term never became writable under its own, and now never can: it
-    /// refuses a promotion below its promise (rules F7, F9).
+    /// Whether a failed candidate has promised the next term. It never became writable under its own term and
+    /// cannot do so later, because it refuses a promotion below its promise (rules F7, F9).
     public static boolean hasCandidateStepped(Situation situation, Phase.Freezing freezing) {
         NodeEvidence candidate = situation.of(situation.primary());
         return (freezing.cause() == Reason.PROMOTION_TIMED_OUT || neverBegan(situation))
@@ -51,8 +52,8 @@ public record LeaseEndProof(Situation situation, boolean certain, Optional<Reaso
                         .isPresent();
     }
 
-    /// By the view, which an operator's wish does not change as it does the election's cause: another node was primary
-    /// last, and this reign has not been seen to begin.
+    /// Whether another node was the last primary and the current one was never seen writable. This is read from the
+    /// view, because an operator's request can change the election's cause.
     private static boolean neverBegan(Situation situation) {
         ClusterView.Reign reign = situation.view().reign();
         ClusterView.Held before = reign.before();

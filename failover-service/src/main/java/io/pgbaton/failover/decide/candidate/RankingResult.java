@@ -5,8 +5,8 @@ import io.pgbaton.contracts.decision.Explanation;
 import java.util.List;
 import java.util.Optional;
 
-/// The outcome of an election: `account` says of every candidate why or why not, for people, `weighed` the same one
-/// by one, best first. `reason` is why the chosen one was chosen, or why nobody was.
+/// The outcome of an election. `reason` is why the candidate was chosen, or why none was. `evaluated` has the
+/// verdict on each candidate, best first, and `summary` has the same as one line of text.
 public record RankingResult(
         Optional<Candidate> chosen, Reason reason, String account, List<Explanation.Weighed> weighed) {
 

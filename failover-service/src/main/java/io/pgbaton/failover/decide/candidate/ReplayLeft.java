@@ -2,16 +2,16 @@ package io.pgbaton.failover.decide.candidate;
 
 import io.pgbaton.contracts.report.FreezeAnswer;
 
-/// What stands between a candidate and its first write, from least to most: before it can be promoted it replays all
-/// that it has received. Only those that hold the same log are compared by it, so it never costs a commit.
+/// How much received WAL a candidate must replay before it can be promoted, from least to most. It only breaks ties
+/// between candidates with the same WAL, so it never causes the loss of a commit.
 enum ReplayLeft {
-    /// Replayed in less time than an election takes.
+    /// Replay takes less time than an election.
     LITTLE,
     MUCH,
-    /// It does not go on by itself.
+    /// Replay does not continue without intervention.
     BLOCKED;
 
-    /// In bytes. Replay of an ordinary server handles some hundred megabytes a second.
+    /// A typical server replays a few hundred megabytes per second.
     private static final long LITTLE_ENOUGH = 64L << 20;
 
     static ReplayLeft of(Candidate candidate) {
@@ -22,7 +22,7 @@ enum ReplayLeft {
         return position.leftToReplay() > LITTLE_ENOUGH ? MUCH : LITTLE;
     }
 
-    /// For people, to be put behind a clause; empty when nothing is worth a word.
+    /// Returns text to append to a clause, or an empty string if the backlog is negligible.
     static String words(Candidate candidate) {
         FreezeAnswer.Position position = candidate.position();
         return switch (of(candidate)) {

@@ -1,5 +1,5 @@
-/// Who may be promoted, and who first: the answers to a freeze, what they prove of the lease and of acknowledged
-/// commits, and the ranking.
+/// Candidate selection: the responses to a freeze, what they prove about the lease and about acknowledged commits,
+/// and the ranking.
 @NullMarked
 package io.pgbaton.failover.decide.candidate;
 

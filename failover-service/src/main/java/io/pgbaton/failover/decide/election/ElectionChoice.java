@@ -29,8 +29,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// Ends an election that may end (rules F5, F6): the best standby, else the fenced old primary, else nobody yet.
+/// Concludes an election (rules F5, F6). It chooses the best standby, or else the fenced old primary. If neither can
+/// be chosen, it keeps waiting or halts the cluster.
 public final class ElectionChoice {
+
+    private static final String HALT_HELP = " (see docs/troubleshooting/cluster-halted.md)";
 
     private final Situation situation;
     private final Phase.Freezing freezing;
@@ -105,7 +108,7 @@ public final class ElectionChoice {
         }
     }
 
-    /// The fenced old primary has the most of all; it is taken when no standby can be.
+    /// Chooses the fenced old primary, which has the most WAL, when no standby can be chosen.
     private void chooseFormer(RankingResult standbys) {
         RankingResult among = byWhatTheyHold(refused(formers())).rank(formers());
         if (among.chosen().isEmpty()) {
@@ -125,7 +128,8 @@ public final class ElectionChoice {
         draft.explain(explaining().chosen(former, reason, ranking.weighed()));
     }
 
-    /// Without a candidate that has just failed: it never was primary, unless it is `alone` on the timeline it opened.
+    /// Omits a candidate whose promotion just failed. It was never primary, unless it is `alone` on the timeline
+    /// that it opened.
     private List<Candidate> oldPrimaries(boolean alone) {
         boolean failed = freezing.cause() == Reason.PROMOTION_TIMED_OUT && !alone;
         return formers().stream()
@@ -133,7 +137,7 @@ public final class ElectionChoice {
                 .toList();
     }
 
-    /// All that promised, by what they hold.
+    /// Ranks standbys and former primaries together, by WAL position.
     private RankingResult rankingWithFormers(LeaseEndProof leaseEnd, List<Candidate> former) {
         List<Candidate> all = new ArrayList<>(former);
         all.addAll(answers.promised());
@@ -142,13 +146,13 @@ public final class ElectionChoice {
         return byWhatTheyHold(barred).rank(all);
     }
 
-    /// No lag is too much, and nobody is kept back for `failover = manual`.
+    /// Ignores the lag limit and `failover = manual`.
     private CandidateRanking byWhatTheyHold(Map<NodeId, Disqualification> barred) {
         return new CandidateRanking(
                 Long.MAX_VALUE, Optional.empty(), location(), new ElectionInitiator.ByOperator(null), barred);
     }
 
-    /// Who lacks what a standby has streamed from it has other data than it had: its host was given a backup.
+    /// Omits a former primary that lacks WAL which a standby streamed from it: its host was restored from a backup.
     private List<Candidate> formers() {
         boolean automatic = initiator() instanceof ElectionInitiator.Automatic;
         return proof.formers(situation, answers.lastResort()).stream()
@@ -164,7 +168,7 @@ public final class ElectionChoice {
     }
 
     private void chooseNobody(RankingResult ranking) {
-        // D2: one whose agent is gone for good may have what is missing
+        // a node whose agent was replaced may have the missing WAL (rule D2)
         Membership.succeed(situation, draft);
         if (draft.hasChange()) {
             return;
@@ -173,30 +177,31 @@ public final class ElectionChoice {
             waitForProof(ranking);
             return;
         }
-        // who still hears the primary will promise soon, and may hold more
+        // a standby that is still in contact with the primary will promise soon, and may have more WAL
         if ((ranking.reason() == Reason.LAG_ABOVE_LIMIT || ranking.reason() == Reason.LAG_UNKNOWN)
                 && !mayFormerReturn()
                 && answers.alive().isEmpty()) {
             String advice = "start " + situation.primaryName()
-                    + " again, or accept the loss: pgbaton standby switchover to one of: " + ranking.account();
+                    + " again, or accept the data loss by running `pgbaton standby switchover` to one of these standbys: "
+                    + ranking.account();
             halt(ranking, advice);
             return;
         }
         goOnWaiting(ranking);
     }
 
-    /// Who has not promised may be the only one that has a commit that was acknowledged (rule S3).
+    /// A standby that has not promised may have the only copy of an acknowledged commit (rule S3).
     private void waitForProof(RankingResult ranking) {
         String missing = proof.missing().stream().map(situation::name).collect(Collectors.joining(", "));
         RankingResult outcome = new RankingResult(
                 Optional.empty(),
                 Reason.SYNCHRONOUS_QUORUM_MISSING,
-                ranking.account() + "; missing: " + missing,
+                ranking.account() + "; no response from: " + missing,
                 ranking.weighed());
         if (situation.phaseLasted(situation.rules().timeouts().promotion())
                 && answers.alive().isEmpty()) {
             String advice = "bring back " + missing + " or " + situation.primaryName()
-                    + ", or accept the loss: pgbaton cluster accept-loss";
+                    + ", or accept the data loss by running `pgbaton cluster accept-loss`";
             halt(outcome, advice);
             return;
         }
@@ -210,19 +215,21 @@ public final class ElectionChoice {
         ElectionCommands.askAgain(situation, draft, freezing);
     }
 
-    /// Its agent answers and has fenced it: it will be back as a standby, with everything.
+    /// Whether the old primary's agent is reporting and has fenced it. The node will return as a standby with all
+    /// WAL.
     private boolean mayFormerReturn() {
         return situation.lease() instanceof LeaseFinding.Released
                 && situation.isHeard(situation.primary())
                 && !situation.phaseLasted(situation.rules().timeouts().promotion());
     }
 
-    private void halt(RankingResult outcome, String advice) {
+    private void halt(RankingResult outcome, String remedy) {
+        String advice = remedy + HALT_HELP;
         Reason reason = outcome.reason();
         String account = outcome.account();
         draft.phase(new Phase.Halted(reason, advice), new DecisionBuilder.Why(reason, account));
         draft.tell(
-                EventDraft.of(EventKind.FAILOVER_HALTED, "not failing over: " + reason.meaning() + " (" + account + ")")
+                EventDraft.of(EventKind.FAILOVER_HALTED, "Failover halted: " + reason.meaning() + " (" + account + ")")
                         .failed()
                         .because(reason)
                         .with("candidates", account)
@@ -261,7 +268,7 @@ public final class ElectionChoice {
                 : new ElectionInitiator.Automatic();
     }
 
-    /// What a node's own command advises against, unless an operator wants it (rule F5).
+    /// Returns the candidates that their validation command rejected. An operator's request overrides it (rule F5).
     private Map<NodeId, Disqualification> refused(List<Candidate> candidates) {
         return initiator() instanceof ElectionInitiator.ByOperator
                 ? Map.of()

@@ -22,7 +22,7 @@ import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The moves of an election: open it, choose in it, or give it to the same primary again.
+/// The steps of an election: open it, promote a candidate, or reaffirm the current primary.
 public final class ElectionCommands {
 
     private static final Duration FREEZE_AGAIN = Duration.ofSeconds(1);
@@ -44,7 +44,7 @@ public final class ElectionCommands {
         sendFreeze(situation, draft, freezing);
     }
 
-    /// May be repeated: who has promised answers the same again.
+    /// Idempotent: an agent that has already promised repeats its response.
     public static void sendFreeze(Situation situation, DecisionBuilder draft, Phase.Freezing freezing) {
         draft.mark(Milestone.of(Milestone.Kind.FREEZE_SENT));
         draft.command(version ->
@@ -61,15 +61,15 @@ public final class ElectionCommands {
         draft.mark(Milestone.of(Milestone.Kind.START_TOLD));
         draft.tell(EventDraft.of(
                         EventKind.FAILOVER_STARTED,
-                        "primary " + situation.primaryName() + " is lost: " + cause.meaning())
+                        "Primary " + situation.primaryName() + " is down, failover started: " + cause.meaning())
                 .about(situation.primary())
                 .because(cause));
     }
 
-    /// A choice: `reason` says why this one, `account` why not the others.
+    /// The chosen candidate. `reason` is why it was chosen, and `summary` is why the others were not.
     record Choice(Candidate candidate, Reason reason, String account, Decision.@Nullable Tail tail) {}
 
-    /// View, command and reason go out together (rule F6).
+    /// The view, the command and the reason are written in one transaction (rule F6).
     static void promote(Situation situation, DecisionBuilder draft, Phase.Freezing freezing, Choice choice) {
         NodeId chosen = choice.candidate().node();
         FreezeAnswers answers = FreezeAnswers.count(situation, freezing.next());
@@ -105,7 +105,7 @@ public final class ElectionCommands {
         SwitchoverEvents.step(
                 draft,
                 freezing.switchover(),
-                choice.candidate().name() + " is told to promote under term " + freezing.next() + ": "
+                "Promoting " + choice.candidate().name() + " under term " + freezing.next() + ": "
                         + choice.reason().meaning());
         sendPromote(situation, draft, freezing.next(), new Target(chosen, choice.tail()));
     }
@@ -118,21 +118,23 @@ public final class ElectionCommands {
                 new Decision.Promote(situation.view().cluster(), version, term, target.node(), target.tail()));
     }
 
-    /// While nobody is primary nobody streams; a standby that promised this term has bound itself to it (rule M2).
-    /// A former primary that was not chosen may have more than whoever was: it has to come back first.
+    /// No node has an upstream while there is no primary. A standby that promised this term is bound to it and
+    /// stays electable (rule M2). A former primary that was not chosen may have more WAL than the chosen node, so
+    /// it must rejoin first.
     private static ClusterView.Member frozen(ClusterView.Member member, boolean bound) {
         boolean electable = bound && member.profile().kind() == NodeProfile.Kind.SERVER;
         return new ClusterView.Member(member.node(), member.profile(), electable, null);
     }
 
-    /// The primary proved alive: the election ends in its new term, with the same node (rule F10).
+    /// Ends the election when the primary proves to be alive. The same node stays primary under the new term (rule
+    /// F10).
     public static void reaffirm(Situation situation, DecisionBuilder draft, Phase.Freezing freezing) {
         NodeId same = situation.primary();
         ClusterView.Reign old = situation.view().reign();
         ClusterView.Reign reign = new ClusterView.Reign(
                 freezing.next(), same, old.systemId(), old.timeline(), old.opened(), old.before());
         String explanation =
-                situation.primaryName() + " is alive and writable: it stays primary, under term " + freezing.next();
+                situation.primaryName() + " is alive and writable, and stays primary under term " + freezing.next();
         draft.change(
                 reign,
                 new Phase.Promoting(same, Reason.PRIMARY_CAME_BACK, freezing.switchover()),

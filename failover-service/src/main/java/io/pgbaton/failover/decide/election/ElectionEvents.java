@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// What people are told of an open election, each thing once.
+/// Emits the events of an open election, each at most once.
 public final class ElectionEvents {
     private static final Duration PROMISE_SPREAD = Duration.ofMillis(200);
 
@@ -37,9 +37,12 @@ public final class ElectionEvents {
         this.draft = draft;
     }
 
-    /// Silence alone may be a restarting agent, and a server that is down may come back within its lease: the first
-    /// standby that has lost the primary too, or the release, makes it a failover. Unless the service is
-    /// `choosing`, the event waits briefly for the other promises: its transaction would delay the promotion.
+    /// Emits the start of a failover once the loss of the primary is confirmed. Silence alone may be an agent
+    /// restart, and a server may recover within its lease. The loss is confirmed by a release, or by the first
+    /// standby that has also lost the primary.
+    ///
+    /// Unless the service is `choosing`, the event waits briefly for the other promises, because its transaction
+    /// would delay the promotion.
     public void tellStartOnce(LeaseFinding lease, boolean choosing) {
         Milestone first = Milestone.of(Milestone.Kind.FIRST_PROMISE);
         boolean due = choosing || (situation.isMarked(first) && situation.isDue(first, PROMISE_SPREAD));
@@ -53,10 +56,10 @@ public final class ElectionEvents {
         }
     }
 
-    /// Why nobody has promised: those that were asked are silent, or no standby was fit to be asked.
+    /// Describes why no standby has promised: the electable ones have not responded, or none was electable.
     public String silence() {
         if (!answers.missing().isEmpty()) {
-            return "nobody has answered for term " + freezing.next() + ": " + names(answers.missing()) + " may yet";
+            return "no standby has responded for term " + freezing.next() + "; waiting for " + names(answers.missing());
         }
         List<NodeId> unfit = situation.view().members().stream()
                 .filter(member -> member.profile().kind() == NodeProfile.Kind.SERVER && !member.electable())
@@ -65,20 +68,21 @@ public final class ElectionEvents {
                 .toList();
         return unfit.isEmpty()
                 ? "there is no standby"
-                : names(unfit) + " could not be promoted already when " + situation.primaryName()
-                        + " was lost: down, detached from it, or of priority 0; `" + acceptLoss()
+                : "no standby was electable when " + situation.primaryName() + " was lost; down, detached or priority 0: "
+                        + names(unfit) + "; run `" + acceptLoss()
                         + (new LeaseExtension(situation).mayRunStandalone()
                                         && !situation.lease().isOverForCertain()
                                 ? " --unreachable-stopped"
                                 : "")
-                        + "` goes on with those that answer";
+                        + "` to continue with the standbys that respond";
     }
 
     private String names(List<NodeId> nodes) {
         return nodes.stream().map(situation::name).collect(Collectors.joining(", "));
     }
 
-    /// A host that just died leaves receivers that heard it lately: only a lasting "alive" is worth telling.
+    /// Just after a host fails, its standbys still report recent contact. The event is emitted only if that
+    /// persists.
     public void tellUnreachableOnce() {
         Milestone told = Milestone.of(Milestone.Kind.UNREACHABLE_TOLD);
         if (situation.isMarked(told)
@@ -89,8 +93,8 @@ public final class ElectionEvents {
         draft.mark(told);
         draft.tell(EventDraft.of(
                         EventKind.PRIMARY_AGENT_UNREACHABLE,
-                        "not failing over: the agent of " + situation.primaryName() + " is silent, but " + hearing
-                                + " still receives from its server")
+                        "No failover: the agent of " + situation.primaryName() + " is not sending heartbeats, but its server is still streaming to " + hearing
+                                )
                 .about(situation.primary())
                 .because(Reason.PRIMARY_AGENT_UNREACHABLE)
                 .with("alive", hearing));
@@ -129,7 +133,7 @@ public final class ElectionEvents {
         draft.mark(told);
         draft.tell(EventDraft.of(
                         EventKind.FAILOVER_REFUSED,
-                        "not failing over: " + reason.meaning() + " (" + ranking.account() + ")")
+                        "No failover: " + reason.meaning() + " (" + ranking.account() + ")")
                 .failed()
                 .occurring(reason.name())
                 .because(reason));

@@ -10,7 +10,8 @@ import java.util.stream.Stream;
 /// The WAL position against which an election measures the lag of its candidates (rule F5b).
 record LagReference(Situation situation, Phase.Freezing freezing) {
 
-    /// After a failed promotion this is still the end of the last writer, unless an operator gave that up.
+    /// After a failed promotion this is still the position of the last writable primary, unless an operator
+    /// overrode it.
     Optional<Lsn> end() {
         NodeId lastWriter = freezing.switchover() == null ? situation.lastWriter() : null;
         return Stream.concat(Stream.of(situation.primary()), Stream.ofNullable(lastWriter))

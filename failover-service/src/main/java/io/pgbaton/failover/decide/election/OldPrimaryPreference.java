@@ -17,24 +17,29 @@ import io.pgbaton.failover.evidence.LastHeartbeat;
 import java.time.Duration;
 import java.util.Optional;
 
-/// What `on-server-crash = restart` asks of an election (rule F5a): the old primary, fenced and started again, goes
-/// before a standby that holds less. First a standby is chosen that fetches what the old primary's host still has,
-/// which is quicker; one that cannot gives its term up, and in the next election the old primary is waited for.
-/// Whatever that setting says, one that is alone on its timeline goes first: nobody can fetch the end of its log.
+/// Decides when an election prefers the old primary to a standby with less WAL (rule F5a).
+///
+/// With `on-server-crash = restart`, the first election chooses a standby that fetches the WAL tail from the old
+/// primary's host, which is faster. If it cannot, it gives up its term, and the next election waits for the fenced
+/// and restarted old primary.
+///
+/// A primary that is alone on its timeline is preferred regardless of that setting, because no standby can fetch
+/// its WAL tail.
 record OldPrimaryPreference(Situation situation, Phase.Freezing freezing, FreezeAnswers answers) {
 
-    /// A server that crashes each time before a standby has reached it must not be chosen for ever.
+    /// Prevents a server that always crashes before a standby reaches it from being chosen indefinitely.
     private static final Duration ONCE_WITHIN = Duration.ofMinutes(10);
 
-    /// An operator's choice stands: whoever names a standby, or accepts the loss, has decided. Where commits wait for
-    /// standbys, who may be chosen has every acknowledged one anyway.
+    /// The preference does not override an operator who requests a standby or accepts the loss. It is also
+    /// unnecessary with synchronous replication, where every eligible candidate has all acknowledged commits.
     boolean matters(boolean automatic) {
         return automatic
                 && situation.rules().conduct().onServerCrash() == FailoverRules.OnServerCrash.RESTART
                 && situation.confirming().isEmpty();
     }
 
-    /// Its agent is there and its server is about to be; no longer than a promotion may take.
+    /// Whether the old primary's agent is reporting and its server is about to return. The wait is limited to the
+    /// promotion timeout.
     boolean isOnItsWay(boolean alone) {
         if (alone) {
             return !answers.hasPromised(situation.primary());
@@ -47,8 +52,8 @@ record OldPrimaryPreference(Situation situation, Phase.Freezing freezing, Freeze
                         .anyMatch(this::isReturning);
     }
 
-    /// It was promoted, and lost again before any standby that promised was on the timeline it opened: what it
-    /// acknowledged there is nowhere else.
+    /// Whether the primary was promoted and lost again before any standby that promised reached its timeline. It
+    /// then has the only copy of the commits on that timeline.
     boolean isAlone(boolean automatic) {
         NodeId last = situation.primary();
         return automatic
@@ -59,7 +64,7 @@ record OldPrimaryPreference(Situation situation, Phase.Freezing freezing, Freeze
                 && (isBack(last) || mayComeBack(last));
     }
 
-    /// Its agent answers, so its server is about to be back.
+    /// Whether its agent is reporting, so that its server is about to return.
     private boolean isBack(NodeId last) {
         return (freezing.released() || situation.lease() instanceof LeaseFinding.Released)
                 && situation.isHeard(last)
@@ -68,8 +73,8 @@ record OldPrimaryPreference(Situation situation, Phase.Freezing freezing, Freeze
                         || !situation.phaseLasted(situation.rules().timeouts().promotion()));
     }
 
-    /// It has not been heard for a lease. When only its agent was killed, its server has accepted writes all the while,
-    /// and on a busy host the next agent may take longer than the lease: it has as much time once more.
+    /// Whether the primary, silent for one lease, gets one more lease to return. If only its agent was killed, the
+    /// server has kept accepting writes, and a new agent may need longer than a lease to start on a busy host.
     private boolean mayComeBack(NodeId last) {
         Timeline opened = situation.view().reign().timeline();
         return (opened == null || isNewerThanAll(opened))
@@ -94,8 +99,8 @@ record OldPrimaryPreference(Situation situation, Phase.Freezing freezing, Freeze
                 .allMatch(standby -> standby.position().timeline().compareTo(own) < 0);
     }
 
-    /// It claimed its term: its server may have accepted writes before anybody heard of it, until that or its agent was
-    /// killed. Only the answer to the freeze tells how far it came.
+    /// Whether the node claimed its term and may have accepted writes that were never reported before it failed.
+    /// Only its response to the freeze shows how far it got.
     private boolean mayHaveOpenedOne(NodeId last) {
         return situation.view().reign().timeline() == null
                 && !answers.hasPromised(last)

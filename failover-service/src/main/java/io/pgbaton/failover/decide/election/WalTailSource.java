@@ -10,16 +10,17 @@ import io.pgbaton.failover.decide.state.LeaseFinding;
 import io.pgbaton.failover.decide.state.Situation;
 import java.util.Optional;
 
-/// Where the chosen one can fetch what the old primary's disk still holds (rule F5a).
+/// Determines where the chosen candidate can fetch the WAL that is still on the old primary's disk (rule F5a).
 final class WalTailSource {
 
     private WalTailSource() {}
 
-    /// `required`: the chosen one is to be primary with it, or not at all.
+    /// If `required` is true, the candidate must not be promoted without the WAL tail.
     static Optional<Decision.Tail> offer(
             Situation situation, Phase.Freezing freezing, Candidate chosen, boolean required) {
         NodeId old = situation.primary();
-        // the stored phase says it too: who has just taken over may not have heard the old primary's agent yet
+        // also check the stored phase: an instance that just took over may have no heartbeat of the old primary
+        // yet
         boolean served =
                 freezing.released() || (situation.lease() instanceof LeaseFinding.Released && situation.isHeard(old));
         boolean everPrimary = freezing.cause() != Reason.PROMOTION_TIMED_OUT;
@@ -34,7 +35,7 @@ final class WalTailSource {
                 .map(profile -> new Decision.Tail(old, profile.address().forPeers(), patience, required));
     }
 
-    /// After a clean shutdown the last position heard is the end; after a crash more may have been written since.
+    /// After a clean shutdown the last reported position is the end of the WAL. After a crash there may be more.
     private static boolean isComplete(Situation situation, Phase.Freezing freezing, Candidate chosen) {
         return freezing.cause() == Reason.SWITCHOVER_REQUESTED
                 && situation

@@ -16,11 +16,10 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Writes down why a decision about an election falls as it does, from what the decision itself rests on. Nothing
-/// depends on it.
+/// Builds the explanation of an election decision from the inputs of that decision. No decision depends on it.
 public record ExplanationBuilder(Situation situation, Phase.Freezing freezing, FreezeAnswers answers) {
 
-    /// Somebody is to be primary. Told when that has come true, see [PromotionEvents].
+    /// Explains the choice of a candidate. [PromotionEvents] emits it when the promotion has completed.
     public Explanation chosen(Candidate candidate, Reason reason, List<Explanation.Weighed> weighed) {
         NodeId to = candidate.node();
         return explanation(
@@ -29,7 +28,7 @@ public record ExplanationBuilder(Situation situation, Phase.Freezing freezing, F
                         freezing.cause(),
                         reason,
                         new Explanation.Change(freezing.next(), former(), to, gap(candidate)),
-                        situation.name(to) + " is to be primary"),
+                        situation.name(to) + " was chosen as primary"),
                 others(weighed));
     }
 
@@ -48,7 +47,7 @@ public record ExplanationBuilder(Situation situation, Phase.Freezing freezing, F
                         same, situation.primaryName(), null, true, Reason.PRIMARY_CAME_BACK.meaning()))));
     }
 
-    /// Nobody is chosen, for now or until a person comes.
+    /// Explains why no candidate was chosen, either for now or until an operator intervenes.
     public Explanation nobody(Explanation.Kind kind, RankingResult ranking) {
         return explanation(
                 new Explanation.Decided(
@@ -56,13 +55,13 @@ public record ExplanationBuilder(Situation situation, Phase.Freezing freezing, F
                         freezing.cause(),
                         ranking.reason(),
                         new Explanation.Change(situation.view().term(), former(), null, leastGap()),
-                        "no failover: " + ranking.reason().meaning()),
+                        "No failover: " + ranking.reason().meaning()),
                 others(ranking.weighed()));
     }
 
     private Explanation explanation(Explanation.Decided decided, List<Explanation.Weighed> candidates) {
         SlowestAnswer waiting = new SlowestAnswer(situation, freezing.next(), answers);
-        // a primary that came back ended the election, whoever had answered
+        // a primary that came back ended the election, regardless of the responses
         boolean counted = decided.reason() != Reason.PRIMARY_CAME_BACK;
         return new Explanation(
                 situation.now().instant(),
@@ -96,7 +95,7 @@ public record ExplanationBuilder(Situation situation, Phase.Freezing freezing, F
                 .orElse(null);
     }
 
-    /// Those that the ranking did not see, behind those it did.
+    /// Appends the servers that were not ranked.
     private List<Explanation.Weighed> others(List<Explanation.Weighed> weighed) {
         List<Explanation.Weighed> all = new ArrayList<>(weighed);
         situation.view().members().stream()
@@ -114,26 +113,26 @@ public record ExplanationBuilder(Situation situation, Phase.Freezing freezing, F
     private String whyUnranked(ClusterView.Member member) {
         NodeId node = member.node();
         if (situation.view().isPrimary(node) && !node.equals(former())) {
-            return "was chosen before and did not become primary";
+            return "was chosen earlier, but its promotion failed";
         }
         if (node.equals(former())) {
-            return freezing.switchover() == null ? "is the primary that was lost" : "is to hand over";
+            return freezing.switchover() == null ? "is the primary that was lost" : "is the outgoing primary";
         }
         if (member.profile().election().priority() == 0) {
             return "has priority 0";
         }
         if (answers.alive().contains(node)) {
-            return "still hears the primary, and promised nothing";
+            return "is still in contact with the primary and did not promise";
         }
         if (!member.electable()) {
-            return "may not be promoted at the moment";
+            return "is not electable at the moment";
         }
         if (answers.missing().contains(node)) {
-            return "did not answer";
+            return "did not respond";
         }
         return hasLeft(node)
                 ? "is on a timeline that no election opened"
-                : "was not asked, or was not taken at its word";
+                : "was not asked, or its response was not trusted";
     }
 
     private boolean hasLeft(NodeId node) {

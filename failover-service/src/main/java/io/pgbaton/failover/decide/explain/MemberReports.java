@@ -13,8 +13,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/// What every member last said and how old that is: the evidence of a decision, for people. `election` is the term
-/// whose answers count.
+/// Describes each member's last report and its age, as the evidence shown in an explanation. Only responses for the
+/// term `election` are included.
 public record MemberReports(Situation situation, Term election) {
 
     public List<Explanation.Observation> all() {
@@ -32,7 +32,7 @@ public record MemberReports(Situation situation, Term election) {
     private String says(NodeEvidence node) {
         List<String> said = new ArrayList<>();
         if (node.isDuplicate(situation.moment())) {
-            said.add("two agents speak under its id");
+            said.add("two agents use its node ID");
         }
         node.heard().ifPresent(heard -> {
             said.add(condition(heard));
@@ -40,26 +40,26 @@ public record MemberReports(Situation situation, Term election) {
             sight(heard.heartbeat(), said);
         });
         node.answerTo(election).ifPresent(answer -> said.add(answer(answer)));
-        return said.isEmpty() ? "nothing" : String.join(", ", said);
+        return said.isEmpty() ? "no report" : String.join(", ", said);
     }
 
     private String condition(LastHeartbeat heard) {
         Heartbeat heartbeat = heard.heartbeat();
         return switch (heard.condition()) {
             case WRITABLE ->
-                "its server runs as primary under term " + heartbeat.standing().term() + position(heard);
+                "primary under term " + heartbeat.standing().term() + position(heard);
             case STREAMING ->
-                "standby, streams from " + heard.upstream().map(situation::name).orElse("somebody") + position(heard);
-            case DETACHED -> "standby, receives nothing" + position(heard);
+                "standby, streaming from " + heard.upstream().map(situation::name).orElse("an unknown node") + position(heard);
+            case DETACHED -> "standby, not streaming" + position(heard);
             case BUSY, DOWN ->
-                "its server is "
+                "server is "
                         + heartbeat
                                 .server()
                                 .state()
                                 .name()
                                 .toLowerCase(Locale.ROOT)
                                 .replace('_', ' ') + position(heard);
-            case EMPTY -> "its data directory is empty";
+            case EMPTY -> "data directory is empty";
             case WITNESS -> "witness";
         };
     }
@@ -83,17 +83,17 @@ public record MemberReports(Situation situation, Term election) {
     private void sight(Heartbeat heartbeat, List<String> said) {
         Heartbeat.Sight sight = heartbeat.sight();
         if (sight != null) {
-            String seen = sight.answeredMillisAgo() == null ? "never" : sight.answeredMillisAgo() + " ms before";
-            said.add("the agent of " + situation.name(sight.primary()) + " answered it " + seen);
+            String seen = sight.answeredMillisAgo() == null ? "never" : sight.answeredMillisAgo() + " ms earlier";
+            said.add("last response from the agent of " + situation.name(sight.primary()) + ": " + seen);
         }
     }
 
     private static String answer(FreezeAnswer answer) {
         FreezeAnswer.Position position = answer.position();
         if (position == null) {
-            return "still hears the primary (" + answer.aliveMillis() + " ms before)";
+            return "still in contact with the primary (" + answer.aliveMillis() + " ms earlier)";
         }
         String promised = "promised term " + answer.term() + " at " + position.furthest();
-        return answer.refused() == null ? promised : promised + ", its validation refused: " + answer.refused();
+        return answer.refused() == null ? promised : promised + ", rejected by its validation command: " + answer.refused();
     }
 }

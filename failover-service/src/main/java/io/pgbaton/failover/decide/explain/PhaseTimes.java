@@ -38,21 +38,21 @@ record PhaseTimes(Situation situation) {
         return times;
     }
 
-    /// With the promotion, which has ended just now.
+    /// Includes the promotion, which has just completed.
     Map<String, Long> promoted() {
         Map<String, Long> times = soFar();
         total().ifPresent(total -> times.put("promoted", total.toMillis()));
         return times;
     }
 
-    /// When that was, on the same clock.
+    /// Converts `moment` to milliseconds since the start of the outage.
     Optional<Long> at(MonotonicTime moment) {
         return outageStart()
                 .filter(since -> moment.compareTo(since) >= 0)
                 .map(since -> moment.since(since).toMillis());
     }
 
-    /// What was marked before is of an earlier change.
+    /// Ignores a milestone before `since`, which belongs to an earlier change.
     private void put(Map<String, Long> times, String name, MonotonicTime since, Milestone.Kind kind) {
         when(kind)
                 .filter(at -> at.compareTo(since) >= 0)

@@ -17,8 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Tells what a new reign is, for those who wait for it: a failover, a switchover, a registration, or nothing
-/// changed.
+/// Emits the event for a completed promotion: a failover, a switchover, a registration or a reaffirmed primary.
 public record PromotionEvents(Situation situation, Phase.Promoting promoting, DecisionBuilder draft) {
 
     private static final String LSN_GAP = "lsn_gap_bytes";
@@ -26,7 +25,7 @@ public record PromotionEvents(Situation situation, Phase.Promoting promoting, De
     public void tell(@Nullable Timeline timeline) {
         Phase.Switchover switchover = promoting.switchover();
         if (promoting.cause() == Reason.PRIMARY_REGISTERED) {
-            draft.tell(arrival(EventKind.PRIMARY_REGISTER, name() + " is the cluster's primary", timeline)
+            draft.tell(arrival(EventKind.PRIMARY_REGISTER, name() + " is registered as the primary", timeline)
                     .answering(switchover == null ? null : switchover.request()));
         } else if (promoting.cause() == Reason.PRIMARY_CAME_BACK) {
             tellAborted(switchover);
@@ -48,7 +47,7 @@ public record PromotionEvents(Situation situation, Phase.Promoting promoting, De
     private void tellAborted(Phase.@Nullable Switchover switchover) {
         tellAndExplain(EventDraft.of(
                         EventKind.FAILOVER_ABORTED,
-                        name() + " proved alive and stays primary, now under term "
+                        name() + " is alive and stays primary under term "
                                 + situation.view().term())
                 .about(situation.primary())
                 .because(Reason.PRIMARY_CAME_BACK));
@@ -58,7 +57,7 @@ public record PromotionEvents(Situation situation, Phase.Promoting promoting, De
     private EventDraft switchover(Phase.Switchover switchover, @Nullable Timeline timeline) {
         String details = isBack()
                 ? name() + " is primary again" + total() + otherwise(switchover, ": no standby could take over")
-                : "primary changed from " + former() + " to " + name() + total() + otherwise(switchover, "");
+                : "Primary changed from " + former() + " to " + name() + total() + otherwise(switchover, "");
         EventDraft told =
                 arrival(EventKind.STANDBY_SWITCHOVER, details, timeline).answering(switchover.request());
         return isBack() || isAnother(switchover) ? told.failed() : told;
@@ -72,7 +71,7 @@ public record PromotionEvents(Situation situation, Phase.Promoting promoting, De
         NodeId to = switchover.to();
         return to == null || !isAnother(switchover)
                 ? unnamed
-                : ", not " + (isBack() ? "" : "to ") + situation.name(to) + ", which was asked for";
+                : ", not " + (isBack() ? "" : "to ") + situation.name(to) + " as requested";
     }
 
     private EventDraft arrival(EventKind kind, String details, @Nullable Timeline timeline) {
@@ -112,15 +111,15 @@ public record PromotionEvents(Situation situation, Phase.Promoting promoting, De
     }
 
     private String former() {
-        return lastPrimary().map(situation::name).orElse("nobody");
+        return lastPrimary().map(situation::name).orElse("an unknown node");
     }
 
-    /// The one from before, after every standby that was to take over has failed.
+    /// Whether the previous primary was promoted again, after every chosen standby failed.
     private boolean isBack() {
         return lastPrimary().filter(situation.primary()::equals).isPresent();
     }
 
-    /// Not who was chosen in between and never took over.
+    /// Skips candidates that were chosen in between and never took over.
     private Optional<NodeId> lastPrimary() {
         return Optional.ofNullable(situation.view().reign().before())
                 .map(ClusterView.Held::node)
@@ -158,7 +157,8 @@ public record PromotionEvents(Situation situation, Phase.Promoting promoting, De
                 choice.waitedFor())));
     }
 
-    /// Another run of the service chose, and knew the evidence as it was then.
+    /// Builds a minimal explanation when another service process made the choice, whose evidence is not available
+    /// here.
     private Explanation takenOver() {
         NodeId former = WalLoss.lastPrimary(situation);
         boolean same = situation.primary().equals(former) || promoting.cause() == Reason.PRIMARY_CAME_BACK;

@@ -17,10 +17,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// What the election of `next` waited for, from the moment it was in the log to its decision (rule F4): for people.
+/// Reports which response the election of `next` waited for, between its opening in the decision log and its
+/// decision (rule F4). It is used for explanations only.
 record SlowestAnswer(Situation situation, Term next, FreezeAnswers ballots) {
 
-    /// In the order they were read; of those that were read together, who took longest comes last.
+    /// Returns the responses in the order in which they were read. Among those read together, the slowest is last.
     List<Explanation.Answer> answers() {
         return situation.view().members().stream()
                 .flatMap(member -> answer(member).stream())
@@ -29,14 +30,14 @@ record SlowestAnswer(Situation situation, Term next, FreezeAnswers ballots) {
                 .toList();
     }
 
-    /// Who was missing when the time was up; else whose promise came last, and what took most of its time.
+    /// Describes the nodes that had not promised at the timeout, or else the last promise and its longest step.
     @Nullable
     String last() {
         List<NodeId> silent = Stream.concat(ballots.missing().stream(), ballots.alive().stream())
                 .toList();
         if (!silent.isEmpty()) {
             return silent.stream().map(situation::name).collect(Collectors.joining(", "))
-                    + ", without a promise until the election's time was up";
+                    + " (no promise before the election timeout)";
         }
         return answers().reversed().stream()
                 .filter(answer -> ballots.promised().isEmpty() || ballots.isStandby(answer.node()))
@@ -50,7 +51,7 @@ record SlowestAnswer(Situation situation, Term next, FreezeAnswers ballots) {
             String took = answer.name() + ", " + (answer.readMillis() - since) + " ms";
             return answer.steps().entrySet().stream()
                     .max(Map.Entry.<String, Long>comparingByValue().thenComparing(Map.Entry.comparingByKey()))
-                    .map(longest -> took + ", " + longest.getValue() + " ms of them: " + words(longest.getKey()))
+                    .map(longest -> took + ", of which " + longest.getValue() + " ms: " + words(longest.getKey()))
                     .orElse(took);
         });
     }
@@ -60,7 +61,7 @@ record SlowestAnswer(Situation situation, Term next, FreezeAnswers ballots) {
                 .filter(known -> known.key().equals(step))
                 .map(FreezeAnswer.Step::words)
                 .findFirst()
-                .orElse("order and answer on the bus, or its agent busy");
+                .orElse("delivery through Kafka, or a busy agent");
     }
 
     private Optional<Explanation.Answer> answer(ClusterView.Member member) {
@@ -74,7 +75,7 @@ record SlowestAnswer(Situation situation, Term next, FreezeAnswers ballots) {
                                 member.node(), situation.name(member.node()), read, steps(answered, read))));
     }
 
-    /// Steps that this version does not know count as the rest.
+    /// The time of steps that this version does not know is counted as Kafka time.
     private Map<String, Long> steps(ReceivedAnswer answered, long read) {
         Map<String, Long> steps = new LinkedHashMap<>();
         for (FreezeAnswer.Step step : FreezeAnswer.Step.values()) {

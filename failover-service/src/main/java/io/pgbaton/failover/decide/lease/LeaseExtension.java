@@ -14,7 +14,7 @@ public record LeaseExtension(Situation situation) {
 
     private static final Milestone GRACE_START = Milestone.of(Milestone.Kind.PEER_ROUTE_ENDED);
 
-    /// Neither Kafka nor the electable standbys together can renew the lease any more (rules L1, L2).
+    /// Whether neither Kafka nor the electable standbys together can renew the lease (rules L1, L2).
     public boolean haveFullRenewalsEnded() {
         LeaseHistory history = situation.state().leaseHistory();
         return situation.lease().isOver()
@@ -24,7 +24,8 @@ public record LeaseExtension(Situation situation) {
                                 .anyMatch(history::neededGrantOf));
     }
 
-    /// Starts the grace period. The primary's last full renewal has expired by now, so its own count ends earlier.
+    /// Starts the grace period. The primary's last full renewal has already expired, so its own grace period ends
+    /// earlier.
     public void startGracePeriod(DecisionBuilder draft) {
         if (!situation.isMarked(GRACE_START) && haveFullRenewalsEnded()) {
             draft.mark(GRACE_START);

@@ -10,23 +10,23 @@ import io.pgbaton.failover.evidence.SecondAgent;
 import java.util.Objects;
 import java.util.Optional;
 
-/// When another agent takes a node over (rule D2): never while the one in force speaks, and only one that is
-/// reached at the address it names, which it says by naming its installation.
+/// Decides when a new agent takes over a node (rule D2). The current agent must be silent. The new agent must
+/// report its installation ID, which confirms that it is reachable at its advertised address.
 ///
-/// For the view's primary, whose lease it knows nothing of, also only in an open election, in which it gives that
-/// term up, and when neither heartbeats nor grants can prolong the lease any more.
+/// The new agent knows nothing about a primary's lease. It therefore takes over the primary only during an open
+/// election, in which it gives up that term, and only when neither heartbeats nor grants can extend the lease.
 public final class AgentReplacement {
 
     private AgentReplacement() {}
 
-    /// Who the agent that takes `member` over says it is.
+    /// Returns the profile of the agent that takes over `member`, if there is one.
     static Optional<NodeProfile> of(Situation situation, ClusterView.Member member) {
         boolean leads = situation.view().isPrimary(member.node());
         boolean elects = situation.view().phase() instanceof Phase.Freezing;
         return successor(situation, member).filter(next -> !leads || (elects && isLeaseGone(situation, member, next)));
     }
 
-    /// Whether a new election would find another agent beside the lost primary's server.
+    /// Whether a new election would find a new agent on the lost primary's host.
     public static boolean isPrimaryReplaced(Situation situation) {
         return situation
                 .view()

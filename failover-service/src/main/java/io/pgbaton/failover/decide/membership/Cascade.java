@@ -10,15 +10,15 @@ import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// From whom a standby streams that its configuration puts behind another one (repmgr's `upstream_node_id`): from
-/// that one as long as it streams itself, else from the primary. It is no candidate meanwhile: the primary does not
-/// feed it, and whoever does is further.
+/// Chooses the upstream of a cascaded standby (repmgr's `upstream_node_id`): the configured upstream while that
+/// node is streaming, and otherwise the primary. A cascaded standby is not electable, because its upstream always
+/// has at least as much WAL.
 public record Cascade(Situation situation) {
 
-    /// A receiver that reconnects, or an agent that restarts, must not move its standbys.
+    /// A reconnecting WAL receiver or a restarting agent must not move the downstream standbys.
     private static final Duration GONE_FOR = Duration.ofSeconds(5);
 
-    /// Each move costs a reconnection: whoever has just come back may go again.
+    /// Each move costs a reconnection, and an upstream that has just recovered may fail again.
     private static final Duration BACK_FOR = Duration.ofSeconds(30);
 
     @Nullable
@@ -32,7 +32,7 @@ public record Cascade(Situation situation) {
                 .orElse(situation.primary());
     }
 
-    /// An operator's word goes before the configuration's; nobody streams from a node that is taken out or to rest.
+    /// An operator's request overrides the configuration. An unregistered or stopped node is never an upstream.
     private Optional<NodeId> wanted(ClusterView.Member member, NodeProfile profile) {
         StandingOrders orders = situation.orders();
         Optional<NodeId> named = orders.courseOf(member.node())
@@ -45,7 +45,7 @@ public record Cascade(Situation situation) {
                 .filter(node -> leadsToPrimary(node, member.node()));
     }
 
-    /// What speaks against having `node` stream from `upstream` now; null when nothing does.
+    /// Returns why `node` cannot stream from `upstream` at the moment, or null if it can.
     @Nullable
     public String against(NodeId node, NodeId upstream) {
         String name = situation.name(upstream);
@@ -56,13 +56,13 @@ public record Cascade(Situation situation) {
             return null;
         }
         if (!leadsToPrimary(upstream, node)) {
-            return name + " streams from " + situation.name(node) + ": they would feed each other";
+            return name + " streams from " + situation.name(node) + ", so this would create a replication cycle";
         }
         boolean streams = situation.isHeard(upstream) && situation.of(upstream).is(Condition.STREAMING);
-        return streams ? null : name + " does not stream itself";
+        return streams ? null : name + " is not streaming";
     }
 
-    /// Two standbys that name each other would feed nobody.
+    /// Detects replication cycles.
     private boolean leadsToPrimary(NodeId upstream, NodeId without) {
         Optional<NodeId> next = Optional.of(upstream);
         for (int steps = 0; steps <= situation.view().members().size(); steps++) {

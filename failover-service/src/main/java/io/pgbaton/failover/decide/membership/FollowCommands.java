@@ -12,11 +12,11 @@ import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Keeps every standby streaming from its upstream (rule F8): who is not, is told again, but not at heartbeat
-/// rate.
+/// Keeps every standby streaming from its upstream (rule F8). The command is resent at intervals to a standby that
+/// is not.
 public final class FollowCommands {
 
-    /// Long enough for an agent that follows the view by itself to be there first.
+    /// Gives an agent time to follow the view on its own first.
     private static final Duration PATIENCE = Duration.ofSeconds(3);
 
     private static final Duration FOLLOW_AGAIN = Duration.ofSeconds(5);
@@ -25,18 +25,18 @@ public final class FollowCommands {
     private FollowCommands() {}
 
     public enum Way {
-        /// The server runs as a standby: point it at its upstream.
+        /// The server is running as a standby and only needs to connect to its upstream.
         FOLLOW,
-        /// It does not, or was the primary: it may have to be rewound (rule R2).
+        /// The server is down or was the primary, and may need a rewind (rule R2).
         REJOIN
     }
 
-    /// Nobody is told to run that an operator has stopped.
+    /// Does nothing for a node that an operator has stopped.
     public static void direct(Situation situation, DecisionBuilder draft, NodeId node, Way way) {
         direct(situation, draft, node, way, null);
     }
 
-    /// An operator asks for it by `request`.
+    /// Sends the rejoin command for an operator's `request`.
     public static void rejoin(Situation situation, DecisionBuilder draft, NodeId node, RequestId request) {
         direct(situation, draft, node, Way.REJOIN, request);
     }

@@ -21,11 +21,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Who belongs to the cluster, and who of them may be elected (rules M1, M2). All changes of one moment are one new
-/// view version.
+/// Maintains the cluster's members and their electability (rules M1, M2). All changes of one decision produce a
+/// single new view version.
 public final class Membership {
 
-    /// A receiver that reconnects, or an agent that restarts, must not make a view version each time.
+    /// A reconnecting WAL receiver or a restarting agent must not cause a new view version.
     static final Duration STRAYED_FOR = Duration.ofSeconds(5);
 
     private final Situation situation;
@@ -47,7 +47,7 @@ public final class Membership {
         membership.write(members);
     }
 
-    /// One that is taken out goes when no election and no commit asks for it any more.
+    /// An unregistered node is removed only when no election, commit or downstream standby depends on it.
     private boolean stays(ClusterView.Member member) {
         NodeId node = member.node();
         boolean needed = !situation.orders().unregistered().contains(node)
@@ -58,17 +58,18 @@ public final class Membership {
         if (!needed) {
             boolean witness = member.profile().kind() == NodeProfile.Kind.WITNESS;
             String name = member.profile().name();
-            changes.add(new DecisionBuilder.Why(Reason.NODE_UNREGISTERED, name + " left"));
+            changes.add(new DecisionBuilder.Why(Reason.NODE_UNREGISTERED, name + " left the cluster"));
             draft.tell(EventDraft.of(
                             witness ? EventKind.WITNESS_UNREGISTER : EventKind.STANDBY_UNREGISTER,
-                            name + " is no member of the cluster any more")
+                            name + " was removed from the cluster")
                     .about(node)
                     .because(Reason.NODE_UNREGISTERED));
         }
         return needed;
     }
 
-    /// While a candidate promotes, who comes back bound to its term may be elected if it fails (rule F9).
+    /// Makes standbys electable that return during a promotion and are bound to its term. They can be chosen if the
+    /// promotion fails (rule F9).
     public static void welcomeDuringPromotion(Situation situation, DecisionBuilder draft) {
         Membership membership = new Membership(situation, draft);
         membership.write(situation.view().members().stream()
@@ -76,7 +77,7 @@ public final class Membership {
                 .toList());
     }
 
-    /// Where nobody else changes the membership: a node whose agent is gone for good is its successor's (rule D2).
+    /// Hands over nodes whose agent was replaced (rule D2), unless this decision already changes the view.
     public static void succeed(Situation situation, DecisionBuilder draft) {
         if (!draft.hasChange()) {
             Membership membership = new Membership(situation, draft);
@@ -91,8 +92,8 @@ public final class Membership {
                 .map(successor -> {
                     String name = member.profile().name();
                     changes.add(new DecisionBuilder.Why(
-                            Reason.NODE_CHANGED, name + " has a new agent, and the one before is gone"));
-                    // its name may be another's, and changes when there is a primary again
+                            Reason.NODE_CHANGED, name + " has a new agent, which replaces the previous one"));
+                    // keep the name, since the new one may be in use; it is updated when there is a primary again
                     NodeProfile profile = new NodeProfile(
                             name,
                             successor.kind(),
@@ -124,7 +125,7 @@ public final class Membership {
         if (upstream != null && !upstream.equals(member.upstream())) {
             changes.add(new DecisionBuilder.Why(
                     Reason.UPSTREAM_CHANGED,
-                    profile.name() + " streams from " + situation.name(upstream) + " from now on"));
+                    profile.name() + " changes its upstream to " + situation.name(upstream) + ""));
         }
         boolean direct = upstream == null || situation.view().isPrimary(upstream);
         boolean electable = direct && electableNow(member, profile);
@@ -136,11 +137,11 @@ public final class Membership {
 
     private static DecisionBuilder.Why electability(String name, boolean electable) {
         return electable
-                ? new DecisionBuilder.Why(Reason.NODE_ELECTABLE, name + " may be promoted")
-                : new DecisionBuilder.Why(Reason.NODE_NOT_ELECTABLE, name + " may not be promoted at the moment");
+                ? new DecisionBuilder.Why(Reason.NODE_ELECTABLE, name + " is electable")
+                : new DecisionBuilder.Why(Reason.NODE_NOT_ELECTABLE, name + " is not electable at the moment");
     }
 
-    /// A node that two agents claim changes its profile with each of them: keep the one it joined with.
+    /// Keeps the existing profile of a node with two agents, which would otherwise alternate between theirs.
     private NodeProfile profileNow(ClusterView.Member member) {
         NodeEvidence node = situation.of(member.node());
         return node.isDuplicate(situation.moment())
@@ -155,8 +156,7 @@ public final class Membership {
         return NodeName.same(described.name(), member.profile().name()) || isFree(described.name(), member.node());
     }
 
-    /// No two members have one name: PostgreSQL would take the one for the other where commits wait for them,
-    /// and so would people.
+    /// Node names must be unique, because `synchronous_standby_names` and operators identify standbys by name.
     private boolean isFree(String name, NodeId node) {
         return situation.view().members().stream()
                 .noneMatch(other -> !other.node().equals(node)
@@ -190,7 +190,8 @@ public final class Membership {
                 && heartbeat.standing().term().isAtLeast(situation.view().term());
     }
 
-    /// Gone or detached for long, while the primary itself is well: when it is not, its standbys cannot stream.
+    /// Whether the standby has been silent or detached for long while the primary is healthy. No standby can stream
+    /// from an unhealthy primary.
     private boolean hasStrayed(NodeId node) {
         boolean primaryWell = situation.of(situation.primary()).is(Condition.WRITABLE)
                 && situation.phaseLasted(STRAYED_FOR)
@@ -230,20 +231,20 @@ public final class Membership {
         if (!witness && !(heartbeat.servesAs(Role.STANDBY) && isOfThisSystem(heartbeat))) {
             return Optional.empty();
         }
-        changes.add(new DecisionBuilder.Why(Reason.NODE_REGISTERED, profile.name() + " joined"));
+        changes.add(new DecisionBuilder.Why(Reason.NODE_REGISTERED, profile.name() + " joined the cluster"));
         String details = profile.name() + (witness ? " joined as a witness" : " joined as a standby");
         draft.tell(EventDraft.of(witness ? EventKind.WITNESS_REGISTER : EventKind.STANDBY_REGISTER, details)
                 .about(node.node())
                 .because(Reason.NODE_REGISTERED)
                 .with(primary()));
         if (!witness) {
-            // following this view is what binds it to the term, and makes it electable (rule M2)
+            // following this view binds the standby to the term and makes it electable (rule M2)
             FollowCommands.direct(situation, draft, node.node(), FollowCommands.Way.FOLLOW);
         }
         return Optional.of(new ClusterView.Member(node.node(), profile, false, witness ? null : situation.primary()));
     }
 
-    /// As repmgr tells it with a registration.
+    /// Returns the data about the primary that repmgr includes in a registration event.
     private Map<String, String> primary() {
         return situation
                 .view()

@@ -14,8 +14,8 @@ import io.pgbaton.failover.evidence.NodeEvidence;
 import io.pgbaton.failover.evidence.SecondAgent;
 import java.util.Optional;
 
-/// Says, once, of whom nothing is believed: two agents under one node id or name, and a
-/// server of another database system.
+/// Emits one event for each agent whose reports are ignored: a duplicate node ID, a duplicate node name, or a
+/// server with a different system identifier.
 public final class RefusedAgents {
 
     private final Situation situation;
@@ -34,7 +34,7 @@ public final class RefusedAgents {
         });
     }
 
-    /// One whose name another member has is not let in, and not renamed.
+    /// A node cannot join with, or be renamed to, the name of another member.
     private void lookForNamesake(NodeEvidence node) {
         Milestone told = Milestone.of(Milestone.Kind.NAMESAKE, node.node());
         Optional<ClusterView.Member> namesake = node.described()
@@ -47,9 +47,9 @@ public final class RefusedAgents {
                     node,
                     Reason.DUPLICATE_NODE,
                     "namesake of " + namesake.get().node() + spoken(node),
-                    "node " + node.node() + " calls itself "
-                            + namesake.get().profile().name() + ", as node "
-                            + namesake.get().node() + " is called: give it a node_name of its own");
+                    "Node " + node.node() + " uses the name "
+                            + namesake.get().profile().name() + ", which belongs to node "
+                            + namesake.get().node() + ". Give it a unique node_name.");
             draft.mark(told);
         } else if (namesake.isEmpty() && situation.isMarked(told)) {
             draft.clear(told);
@@ -58,7 +58,7 @@ public final class RefusedAgents {
 
     private void lookForTwins(NodeEvidence node) {
         Milestone told = Milestone.of(Milestone.Kind.DUPLICATED, node.node());
-        // an old description, read again, is nobody who speaks
+        // an old description that is read again does not prove that the agent is running
         Optional<SecondAgent> secondAgent =
                 node.secondAgentNow(situation.moment()).filter(second -> second.heartbeat() != null);
         boolean duplicate = secondAgent.isPresent() || node.isDuplicate(situation.moment());
@@ -69,7 +69,7 @@ public final class RefusedAgents {
                     "second agent " + secondAgent.map(RefusedAgents::who).orElseGet(() -> spoken(node)),
                     secondAgent
                             .map(second -> second(node, second))
-                            .orElse("two agents speak under node id " + node.node() + ": stop the one that is wrong"));
+                            .orElse("Two agents use node ID " + node.node() + ". Stop the incorrect one."));
             draft.mark(told);
         } else if (!duplicate && situation.isMarked(told)) {
             draft.clear(told);
@@ -79,16 +79,16 @@ public final class RefusedAgents {
     private String second(NodeEvidence node, SecondAgent secondAgent) {
         String where = secondAgent
                 .profile()
-                .map(profile -> ", at " + profile.address().url() + ",")
+                .map(profile -> " at " + profile.address().url() + "")
                 .orElse("");
         String inForce = situation
                 .view()
                 .member(node.node())
                 .map(member -> " (" + member.profile().address().url() + ")")
                 .orElse("");
-        return "a second agent" + where + " speaks under node id " + node.node() + " of "
+        return "A second agent" + where + " uses node ID " + node.node() + " of "
                 + situation.name(node.node()) + inForce
-                + " and is not heeded: stop it, or give it a node_id of its own";
+                + " and is ignored. Stop it, or give it a unique node_id.";
     }
 
     private void lookForAnotherSystem(NodeEvidence node) {
@@ -104,15 +104,15 @@ public final class RefusedAgents {
                     node,
                     Reason.SYSTEM_ID_MISMATCH,
                     "system " + reported.get() + spoken(node),
-                    situation.name(node.node()) + " has a data directory of system " + reported.get()
-                            + ", the cluster is " + expected + ": clone it, or correct its configuration");
+                    situation.name(node.node()) + " has a data directory with system identifier " + reported.get()
+                            + ", but the cluster's is " + expected + ". Clone the node or correct its configuration.");
             draft.mark(told);
         } else if (!differs && situation.isMarked(told)) {
             draft.clear(told);
         }
     }
 
-    /// Which agent it is, however often it is started again.
+    /// Identifies the agent across restarts.
     private static String who(SecondAgent secondAgent) {
         String boot = Optional.ofNullable(secondAgent.heartbeat())
                 .map(heartbeat -> heartbeat.beat().boot())
@@ -124,7 +124,8 @@ public final class RefusedAgents {
         return node.heartbeat().map(heartbeat -> " " + heartbeat.beat().boot()).orElse("");
     }
 
-    /// `which` tells this stranger from the next one: in a quiet cluster the view stays the same for months.
+    /// `occurrence` distinguishes one refused agent from the next, because the view version may not change for
+    /// months.
     private void refuse(NodeEvidence node, Reason reason, String which, String details) {
         draft.tell(EventDraft.of(EventKind.AGENT_REFUSED, details)
                 .failed()

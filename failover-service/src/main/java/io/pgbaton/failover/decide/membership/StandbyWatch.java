@@ -12,7 +12,7 @@ import io.pgbaton.failover.evidence.Condition;
 import io.pgbaton.failover.evidence.LastHeartbeat;
 import java.time.Duration;
 
-/// Tells when a standby is down and when it is back, each once.
+/// Emits one event when a standby goes down and one when it recovers.
 public final class StandbyWatch {
 
     private static final Duration DOWN_FOR = Duration.ofSeconds(3);
@@ -45,7 +45,7 @@ public final class StandbyWatch {
                     .occurring(occurrence(node)));
         } else if (situation.isMarked(down) && isUp(node)) {
             draft.clear(down);
-            draft.tell(EventDraft.of(EventKind.STANDBY_RECOVERY, situation.name(node) + " runs as a standby again")
+            draft.tell(EventDraft.of(EventKind.STANDBY_RECOVERY, situation.name(node) + " is running as a standby again")
                     .about(node)
                     .occurring(occurrence(node)));
         }
@@ -80,17 +80,17 @@ public final class StandbyWatch {
 
     private String whatIsWrong(NodeId node) {
         if (isSilent(node)) {
-            return "nothing heard of its agent for more than "
+            return "no heartbeat from its agent for more than "
                     + situation.rules().standbySilence().toMillis() + " ms";
         }
         return situation
                 .of(node)
                 .heartbeat()
                 .map(heartbeat -> "its server is " + heartbeat.server().state())
-                .orElse("its server is unknown");
+                .orElse("its server state is unknown");
     }
 
-    /// Two outages of one node under one view version are two events.
+    /// Gives two outages of a node under the same view version different event IDs.
     private String occurrence(NodeId node) {
         return situation
                 .of(node)

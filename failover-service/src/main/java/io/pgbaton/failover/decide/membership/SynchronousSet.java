@@ -21,13 +21,13 @@ import java.util.Optional;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/// Keeps the set of standbys that commits wait for (rule F5). It changes in the view first, and on the primary after:
-/// an election asks the members of every set that may be in force.
+/// Maintains the set of synchronous standbys (rule F5). The set changes in the view first and on the primary
+/// afterwards, so an election consults the members of every set that may be in effect.
 public final class SynchronousSet {
 
     private static final ClusterPolicy.Synchronous NOBODY = new ClusterPolicy.Synchronous(0, List.of());
 
-    /// A heartbeat tells no more of them.
+    /// A heartbeat lists at most this many attached standbys.
     private static final int MOST_SHOWN = 32;
 
     private final Situation situation;
@@ -43,8 +43,8 @@ public final class SynchronousSet {
         this.inForce = situation.view().policy().commitsWaitFor();
     }
 
-    /// While a primary is well; its members leave the set when they leave the electable, which is no matter of a
-    /// moment.
+    /// Updates the set while the primary is writable. A standby leaves the set when it stops being electable, which
+    /// takes a sustained outage.
     public void keep() {
         if (!situation.of(situation.primary()).is(Condition.WRITABLE)) {
             return;
@@ -64,7 +64,7 @@ public final class SynchronousSet {
         };
     }
 
-    /// Whether commits that must wait would wait for this node, or for nobody, if it left.
+    /// Whether strict mode would have too few synchronous standbys without this node.
     public static boolean cannotSpare(Situation situation, NodeId node) {
         SynchronousRules.Rule rule =
                 situation.rules().conduct().synchronous().of(situation.view().cluster());
@@ -80,7 +80,8 @@ public final class SynchronousSet {
         return new ClusterPolicy.Synchronous(Math.min(rule.standbys(), standbys.size()), List.copyOf(standbys));
     }
 
-    /// It begins when enough are there, and then never waits for fewer: those that are gone are waited for.
+    /// Strict mode starts once enough standbys are available. After that the set never shrinks below the required
+    /// size, and commits wait for standbys that are down.
     private Optional<ClusterPolicy.Synchronous> strictly(NavigableSet<NodeId> fit) {
         boolean begun = inForce.filter(set -> set.required() > 0).isPresent();
         if (fit.size() < rule.standbys()) {
@@ -111,7 +112,7 @@ public final class SynchronousSet {
                         || (hasStreamedForLong(member.node()) && isShown(member)));
     }
 
-    /// Commits are never made to wait for a name that the primary does not show, or shows for another one.
+    /// Commits must never wait for a name that is ambiguous or that the primary does not list as attached.
     private boolean isShown(ClusterView.Member member) {
         String name = member.profile().name();
         boolean alone = situation.view().members().stream()
@@ -131,7 +132,7 @@ public final class SynchronousSet {
                 .orElse(List.of());
     }
 
-    /// `application_name:state`.
+    /// `child` has the form `application_name:state`.
     private static boolean isStream(String child, String name) {
         int colon = child.lastIndexOf(':');
         return colon >= 0
@@ -171,16 +172,16 @@ public final class SynchronousSet {
 
     private String words(ClusterPolicy.Synchronous set) {
         return set.required() == 0
-                ? "commits wait for no standby"
-                : "commits wait for " + set.required() + " of " + names(set);
+                ? "Commits do not wait for any standby"
+                : "Commits wait for " + set.required() + " of " + names(set);
     }
 
     private String names(ClusterPolicy.Synchronous set) {
         return set.standbys().stream().map(situation::name).collect(Collectors.joining(", "));
     }
 
-    /// The policy under `chosen`: what commits wait for from its first one on. It cannot confirm its own; the others
-    /// are those that promised and, where commits must wait, the former primary.
+    /// Returns the policy that applies from the first commit of `chosen`, which leaves the set. In strict mode the
+    /// former primary fills its place if necessary. Otherwise only the standbys that promised remain.
     public ClusterPolicy ledBy(NodeId chosen, FreezeAnswers answers) {
         ClusterPolicy policy = situation.view().policy();
         if (inForce.filter(set -> set.required() > 0).isEmpty()

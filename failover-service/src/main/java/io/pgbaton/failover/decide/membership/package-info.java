@@ -1,4 +1,4 @@
-/// Who belongs to the cluster, from whom each standby streams, and for whom commits wait.
+/// Cluster membership, the upstream of each standby, and the set of synchronous standbys.
 @NullMarked
 package io.pgbaton.failover.decide.membership;
 

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// A reign that its primary was seen to begin, with what that says of its server.
+/// Completes the view's `Reign` with the system identifier and timeline from the new primary's heartbeat.
 final class BegunReign {
 
     private BegunReign() {}
@@ -24,8 +24,8 @@ final class BegunReign {
                 timeline == null ? before.before() : null);
     }
 
-    /// R4: what another term opened from this number on is no part of the history any more. A re-affirmed reign kept
-    /// its timeline (F10): nothing was opened.
+    /// Drops the timelines that other terms opened with this number or a higher one (rule R4). A reaffirmed primary
+    /// keeps its timeline and opens none (rule F10).
     private static List<ClusterView.Opened> opened(ClusterView.Reign before, @Nullable Timeline timeline) {
         if (timeline == null || timeline.equals(before.timeline())) {
             return before.opened();

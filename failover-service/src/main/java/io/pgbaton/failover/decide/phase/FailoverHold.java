@@ -18,8 +18,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// What keeps the service from beginning a failover by itself, and how a person lifts it. What is under way goes on
-/// to its end, since a cluster is worse off half-way; what an operator asks for is done.
+/// A condition that prevents an automatic failover from starting, with advice on how to lift it. It does not stop a
+/// failover in progress, which would leave the cluster worse off, and it does not block operator requests.
 public record FailoverHold(Reason reason, String details, String advice) {
 
     public static Optional<FailoverHold> of(Situation situation) {
@@ -38,16 +38,15 @@ public record FailoverHold(Reason reason, String details, String advice) {
                 .map(
                         pause -> new FailoverHold(
                                 Reason.PAUSED,
-                                pause.by() + " paused it: " + pause.reason() + end(pause),
-                                "end the pause: pgbaton service unpause; or promote what there is: pgbaton cluster accept-loss"));
+                                "paused by " + pause.by() + ": " + pause.reason() + end(pause),
+                                "run `pgbaton service unpause` to resume automatic failover, or `pgbaton cluster accept-loss` to promote an available standby"));
     }
 
     private static String end(ClusterPolicy.Pause pause) {
         return pause.until() == null ? "" : ", until " + pause.until();
     }
 
-    /// A second failover within minutes rarely has the cause of the first: whatever killed one primary may kill the
-    /// next one too.
+    /// Limits flapping: whatever made one primary fail may make the next one fail too.
     private static Optional<FailoverHold> lately(Situation situation) {
         FailoverRules.Conduct conduct = situation.rules().conduct();
         boolean gone = situation.lease() instanceof LeaseFinding.Lapsed;
@@ -65,15 +64,15 @@ public record FailoverHold(Reason reason, String details, String advice) {
                         "the last failover was " + age(situation, last).toSeconds()
                                 + " s ago, minimum-failover-interval is "
                                 + conduct.minimumInterval().toSeconds() + " s",
-                        "acknowledge it, and this one goes on: pgbaton cluster acknowledge"));
+                        "run `pgbaton cluster acknowledge` to acknowledge the last failover and allow this one"));
     }
 
-    /// A wall clock that was set back must not restrain for longer than the interval.
+    /// Uses the absolute value, so that a wall clock that was set back cannot extend the hold beyond the interval.
     private static Duration age(Situation situation, ClusterPolicy.LastFailover last) {
         return Duration.between(last.at(), situation.now().instant()).abs();
     }
 
-    /// Told once for each time that the primary is lost.
+    /// Emits one event per loss of the primary.
     void tellOnce(Situation situation, DecisionBuilder draft) {
         Milestone told = Milestone.of(Milestone.Kind.REFUSAL_TOLD);
         if (situation.isMarked(told)) {
@@ -82,7 +81,7 @@ public record FailoverHold(Reason reason, String details, String advice) {
         draft.mark(told);
         draft.tell(EventDraft.of(
                         EventKind.FAILOVER_REFUSED,
-                        "primary " + situation.primaryName() + " is lost, and no failover is begun: " + reason.meaning()
+                        "Primary " + situation.primaryName() + " is down, but no failover was started: " + reason.meaning()
                                 + " (" + details + ")")
                 .failed()
                 .about(situation.primary())
@@ -92,8 +91,8 @@ public record FailoverHold(Reason reason, String details, String advice) {
         draft.explainNow(explanation(situation), reason.name() + situation.now().instant());
     }
 
-    /// Who heard that the primary is lost hears that it serves again, though no election was held. That its agent
-    /// speaks is not enough.
+    /// Reports that a primary whose loss was reported is writable again without an election. A heartbeat from its
+    /// agent is not enough.
     static void tellReturn(Situation situation, DecisionBuilder draft) {
         Milestone told = Milestone.of(Milestone.Kind.REFUSAL_TOLD);
         if (!situation.isMarked(told) || !situation.of(situation.primary()).is(Condition.WRITABLE)) {
@@ -102,14 +101,14 @@ public record FailoverHold(Reason reason, String details, String advice) {
         draft.clear(told);
         draft.tell(EventDraft.of(
                         EventKind.FAILOVER_ABORTED,
-                        situation.primaryName() + " is back and stays primary, still under term "
+                        situation.primaryName() + " recovered and stays primary under term "
                                 + situation.view().term())
                 .about(situation.primary())
                 .occurring(situation.now().instant().toString())
                 .because(Reason.PRIMARY_CAME_BACK));
     }
 
-    /// A hold keeps an election from being opened at all.
+    /// Explains a hold, for which there is no election to explain.
     private Explanation explanation(Situation situation) {
         boolean released = situation.lease() instanceof LeaseFinding.Released;
         Term term = situation.view().term();
@@ -120,7 +119,7 @@ public record FailoverHold(Reason reason, String details, String advice) {
                         released ? Reason.PRIMARY_RELEASED : Reason.PRIMARY_SILENT,
                         reason,
                         new Explanation.Change(term, situation.primary(), null, null),
-                        "no failover is begun: " + details),
+                        "No failover was started: " + details),
                 new MemberReports(situation, situation.nextTerm()).all(),
                 List.of(),
                 Map.of());

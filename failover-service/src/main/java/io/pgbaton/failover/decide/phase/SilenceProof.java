@@ -4,7 +4,7 @@ import io.pgbaton.failover.decide.result.DecisionBuilder;
 import io.pgbaton.failover.decide.state.LeaseFinding;
 import io.pgbaton.failover.decide.state.Situation;
 
-/// Asks for the proof of a silence (rule F2).
+/// Requests a marker to prove that the primary is silent (rule F2).
 final class SilenceProof {
 
     private SilenceProof() {}

@@ -18,11 +18,11 @@ import io.pgbaton.failover.decide.state.Situation;
 import io.pgbaton.failover.evidence.Condition;
 import java.time.Duration;
 
-/// An election is open: count its answers, and end it by a choice (rule F6), with the same primary (F10), or not
-/// yet.
+/// Decides while an election is open. It counts the responses and then chooses a candidate (rule F6), reaffirms the
+/// primary (rule F10) or keeps waiting.
 public final class WhileFreezing {
 
-    /// For an operator's named standby to answer; others may be chosen after.
+    /// How long to wait for the standby that an operator requested before another may be chosen.
     private static final Duration NAMED_PATIENCE = Duration.ofSeconds(2);
 
     private final Situation situation;
@@ -76,7 +76,8 @@ public final class WhileFreezing {
         Membership.succeed(situation, draft);
     }
 
-    /// Heard since the election opened, not fenced, and still writable. A release that was stored stays true.
+    /// Whether the primary has reported since the election opened and is still writable and not fenced. A stored
+    /// release is final.
     private boolean cameBack() {
         boolean heardSince = situation
                 .of(situation.primary())
@@ -90,8 +91,8 @@ public final class WhileFreezing {
                 && !situation.of(situation.primary()).isDuplicate(situation.moment());
     }
 
-    /// The lease is over (rule F6), and the answers are in or the time is up (rule F4). Who still hears the primary
-    /// is waited for like one that has not answered, and no longer: while all say so nobody has promised, and one
+    /// Whether the lease has ended (rule F6) and all responses are in or the timeout has expired (rule F4). A
+    /// standby that is still in contact with the primary is waited for as long as one that has not responded. One
     /// promise is enough (rule F3).
     private boolean mayChoose() {
         if (!freezing.released() && !lease.isOver() && !LeaseEndProof.hasCandidateStepped(situation, freezing)) {
@@ -100,16 +101,16 @@ public final class WhileFreezing {
         return answers.isComplete() || (!answers.isEmpty() && hasWaitedForOthers());
     }
 
-    /// An election may have been open for long before the first standby lost the primary: the others are about to.
+    /// The election may have been open for long before the first standby lost the primary. The others get a full
+    /// timeout from that point.
     private boolean hasWaitedForOthers() {
         Milestone first = Milestone.of(Milestone.Kind.FIRST_PROMISE);
         return situation.phaseLasted(patience())
                 && (answers.alive().isEmpty() || (situation.isMarked(first) && situation.isDue(first, patience())));
     }
 
-    /// Somebody who was away when the election was opened has promised a later term before, in one that came to
-    /// nothing:
-    /// he can never promise this one (rule S2).
+    /// Whether a node that was unavailable when this election opened had promised a later term, in an election that
+    /// had no result. It can never promise this term (rule S2).
     private boolean isPromisedAway() {
         return situation.nextTerm().isAbove(freezing.next().next());
     }
@@ -120,7 +121,7 @@ public final class WhileFreezing {
         draft.phase(
                 newer,
                 new DecisionBuilder.Why(
-                        freezing.cause(), "a term above " + freezing.next() + " was promised before: a new election"));
+                        freezing.cause(), "A term above " + freezing.next() + " was already promised; opening a new election"));
         ElectionCommands.sendFreeze(situation, draft, newer);
     }
 
@@ -142,12 +143,12 @@ public final class WhileFreezing {
 
     private void waitOn() {
         if (!freezing.released() && lease instanceof LeaseFinding.Released) {
-            // tell the standbys too, so that none waits for having heard the primary lately (rule F3)
+            // notify the standbys, so that none waits because of recent contact with the primary (rule F3)
             Phase.Freezing released =
                     new Phase.Freezing(freezing.next(), freezing.cause(), true, freezing.switchover());
             draft.phase(
                     released,
-                    new DecisionBuilder.Why(Reason.PRIMARY_RELEASED, situation.primaryName() + " gave its lease back"));
+                    new DecisionBuilder.Why(Reason.PRIMARY_RELEASED, situation.primaryName() + " released its lease"));
             ElectionCommands.sendFreeze(situation, draft, released);
             return;
         }
@@ -157,7 +158,7 @@ public final class WhileFreezing {
                 && situation.phaseLasted(situation.rules().timeouts().election())) {
             events.refuseOnce(Reason.NO_CANDIDATE, events.silence());
         }
-        // an agent answers each time it is asked, so an answer that was lost costs a second and no new election
+        // an agent responds to every freeze, so a lost response costs one second instead of a new election
         ElectionCommands.askAgain(situation, draft, freezing);
     }
 }

@@ -24,11 +24,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// No standby could be promoted without too much of a loss, and a person was told. What was advised first may have
-/// happened: the old primary is there again, and has everything, or the synchronous standbys that were missing are.
+/// Decides while the cluster is halted because no standby could be promoted without too much data loss. It opens a
+/// new election when the old primary or a missing standby returns.
 public final class WhileHalted {
 
-    /// A server that has just come up is left to settle.
+    /// How long a server must have been up before it is considered.
     private static final Duration SETTLED = Duration.ofSeconds(1);
 
     private final Situation situation;
@@ -62,10 +62,10 @@ public final class WhileHalted {
                 situation,
                 draft,
                 new Phase.Freezing(situation.nextTerm(), cause, released, null),
-                "who was missing is back: a new election");
+                "A missing node is back; opening a new election");
     }
 
-    /// So many of the synchronous standbys are up that their promises would do (rule F5).
+    /// Whether enough synchronous standbys are up for their promises to cover every commit (rule F5).
     private boolean areCommitsProvable() {
         Set<NodeId> up = situation.view().members().stream()
                 .filter(situation::mayVote)
@@ -75,7 +75,8 @@ public final class WhileHalted {
         return CommitProof.areCoveredBy(situation.confirming(), up);
     }
 
-    /// A standby that had not answered holds enough. Nobody can say so who never heard how far the primary was.
+    /// Whether a standby that had not responded is up and within the lag limit. This requires a known position of
+    /// the primary.
     private boolean isFitStandbyUp() {
         return situation.knownEnd(situation.primary()).isPresent()
                 && situation.view().members().stream()
@@ -88,8 +89,8 @@ public final class WhileHalted {
                         .anyMatch(this::isFarEnough);
     }
 
-    /// It had promised when the cluster was halted, and something else spoke against it: another election would end
-    /// alike.
+    /// Whether the node had promised before the halt and was disqualified. Another election would have the same
+    /// result.
     private boolean wasWeighed(NodeId node) {
         ReceivedAnswer answer = situation.of(node).lastAnswer();
         return answer != null
@@ -131,7 +132,8 @@ public final class WhileHalted {
                         .isPresent();
     }
 
-    /// Heard since the halt, and either still writable or fenced and up as a standby.
+    /// Whether the primary has reported since the halt, and is either still writable or fenced and running as a
+    /// standby.
     private boolean isBack(boolean released) {
         return situation
                 .of(situation.primary())
@@ -148,7 +150,7 @@ public final class WhileHalted {
                 .isPresent();
     }
 
-    /// Its host was given a backup: it is not what was waited for.
+    /// Detects a primary whose host was restored from a backup, so that it lacks the missing WAL.
     private boolean lacksWhatOthersHave() {
         Heartbeat.Wal own = situation
                 .of(situation.primary())

@@ -26,11 +26,12 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// A candidate has been told to promote: it becomes primary (rule F8), or another election opens (rule F9).
+/// Decides while a candidate is being promoted. Either it becomes primary (rule F8), or a new election opens (rule
+/// F9).
 public final class WhilePromoting {
 
     private static final Duration PROMOTE_AGAIN = Duration.ofSeconds(5);
-    /// A candidate that still replays what it has received gets more time.
+    /// A candidate that is still replaying received WAL gets more time.
     private static final int PATIENCE_WHILE_REPLAYING = 10;
 
     private final Situation situation;
@@ -102,7 +103,8 @@ public final class WhilePromoting {
         return received != null && replayed != null && received.bytesAheadOf(replayed) > 0;
     }
 
-    /// The failed candidate counts as the primary: it may have become writable unseen, so its lease must end too.
+    /// The failed candidate is treated as the primary. It may have become writable unnoticed, so its lease must end
+    /// too.
     private void openAgain(Reason cause) {
         boolean released = cause == Reason.PRIMARY_RELEASED;
         Reason told = promoting.cause() == Reason.PRIMARY_CAME_BACK ? cause : Reason.PROMOTION_TIMED_OUT;
@@ -142,8 +144,8 @@ public final class WhilePromoting {
                 .toList();
     }
 
-    /// F5, R4: a candidate that failed may have opened a timeline all the same, and parts there from this
-    /// primary. Until it streams it is not to be chosen for being on the newest timeline.
+    /// A failed candidate may still have opened a timeline that diverges from this primary's. Until it streams, it
+    /// must not be chosen for being on the newest timeline (rules F5, R4).
     private boolean hasOneOfItsOwn(NodeId node, ClusterView.Reign reign) {
         Timeline opened = reign.timeline();
         return opened != null
@@ -160,7 +162,7 @@ public final class WhilePromoting {
     private @Nullable NodeId upstreamOf(ClusterView.Member member) {
         boolean streams = member.profile().kind() == NodeProfile.Kind.SERVER
                 && !situation.view().isPrimary(member.node());
-        // a failover has taken everybody's upstream away; the same primary under another term has not (rule F10)
+        // a failover clears every upstream; reaffirming the primary keeps them (rule F10)
         return streams ? situation.upstreamOf(member.node()) : null;
     }
 

@@ -23,8 +23,8 @@ import io.pgbaton.failover.evidence.NodeEvidence;
 import java.time.Duration;
 import java.util.Optional;
 
-/// One primary and nothing under way: watch its lease; while it runs, keep the membership and the standbys in order
-/// and take up requests.
+/// Decides while the cluster has a primary and no change is in progress. It monitors the lease, maintains the
+/// membership and the standbys, and handles requests.
 public final class WhileSteady {
 
     private static final Duration KEEP_FIRST = Duration.ofHours(1);
@@ -51,7 +51,7 @@ public final class WhileSteady {
         }
     }
 
-    /// A failover nobody asked for, unless something restrains it; then a person's word is waited for.
+    /// Starts an automatic failover. If a [FailoverHold] applies, it waits for an operator instead.
     private void begin(Reason cause) {
         if (RequestIntake.isStopConfirmed(situation)) {
             // the request that restored the view names the candidate
@@ -122,17 +122,17 @@ public final class WhileSteady {
                 situation.primaryName() + ": " + cause.meaning());
     }
 
-    /// The log forgets after two weeks; what is in force must not be forgotten (rule O5). Counted from the start of
-    /// the service, which therefore writes before it has run for a day.
+    /// Rewrites the current view, because the decision log retains records for only two weeks (rule O5). The timers
+    /// start with the service, so the first rewrite comes after one hour instead of one day.
     private void keepInLog() {
         if (situation.phaseLasted(KEEP_FIRST) && situation.isDue(Milestone.of(Milestone.Kind.VIEW_KEPT), KEEP_AGAIN)) {
             draft.mark(Milestone.of(Milestone.Kind.VIEW_KEPT));
             draft.keep(
-                    new DecisionBuilder.Why(Reason.PROMOTED, "the view in force, written again for the log's readers"));
+                    new DecisionBuilder.Why(Reason.VIEW_REPEATED, "Periodic rewrite of the current view"));
         }
     }
 
-    /// Whether another server has what is acknowledged on the timeline that the primary opened.
+    /// Whether another server has reached the timeline that the primary opened.
     private boolean isFollowed() {
         Timeline timeline = situation.view().reign().timeline();
         return timeline != null
@@ -143,8 +143,8 @@ public final class WhileSteady {
                         .anyMatch(wal -> timeline.equals(wal.timeline()));
     }
 
-    /// A primary that could not say at first where it is says so later. Until then whoever was primary before it counts
-    /// as the last one (rule F5), and lacks what it has written.
+    /// Records the timeline of a primary that did not report it at promotion. Until then the previous primary is
+    /// treated as the last one (rule F5), although it lacks the new primary's writes.
     private void noteTimeline() {
         if (situation.view().reign().timeline() != null) {
             return;
@@ -167,8 +167,8 @@ public final class WhileSteady {
                                 Reason.PROMOTED, situation.primaryName() + " is on timeline " + reign.timeline())));
     }
 
-    /// A member that promised a term in an election that was lost with the log grants nothing under the restored term.
-    /// The primary moves to a term above that promise (rules F10, O6).
+    /// A member that promised a term in an election that was lost with the decision log grants nothing under the
+    /// restored term. The primary moves to a term above that promise (rules F10, O6).
     private void overtakePromises() {
         Term next = situation.nextTerm();
         boolean promised = situation.view().members().stream()

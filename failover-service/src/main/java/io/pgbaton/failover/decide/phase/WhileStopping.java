@@ -18,13 +18,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/// A switchover has the primary stop: first its poolers hold their clients, then it is told. Its release opens the
-/// election, its silence too.
+/// Decides while a switchover stops the primary. The poolers pause their clients first, and then the primary is
+/// fenced. The election opens when the primary releases its lease or goes silent.
 public final class WhileStopping {
 
     private static final Duration FENCE_AGAIN = Duration.ofSeconds(2);
 
-    /// For what is open in a pooler to end; clients that begin something wait as long.
+    /// How long open transactions in a pooler have to finish. New transactions wait for the same time.
     private static final Duration POOLERS = Duration.ofSeconds(5);
 
     private final Situation situation;
@@ -44,8 +44,8 @@ public final class WhileStopping {
                 SwitchoverEvents.step(
                         draft,
                         stopping.switchover(),
-                        situation.primaryName() + " has stopped, and gave term "
-                                + situation.view().term() + " up");
+                        situation.primaryName() + " has stopped and released term "
+                                + situation.view().term());
                 open(new Phase.Freezing(
                         situation.nextTerm(), Reason.SWITCHOVER_REQUESTED, true, stopping.switchover()));
             }
@@ -65,7 +65,7 @@ public final class WhileStopping {
         markOutageStart();
     }
 
-    /// Poolers hold their clients from the start of the switchover, while the primary is still writable.
+    /// Poolers pause their clients at the start of the switchover, while the primary is still writable.
     private void markOutageStart() {
         Milestone started = Milestone.of(Milestone.Kind.SWITCHOVER_STARTED);
         Optional<MonotonicTime> since = situation.state().memory().when(started);
@@ -94,25 +94,24 @@ public final class WhileStopping {
         }
     }
 
-    /// A service that took over does not know whether it was told, and may wait once more for poolers that hold
-    /// already.
+    /// An instance that took over does not know whether the fence was sent, so it may check paused poolers again.
     private void waitForPoolers() {
         List<String> open =
                 new Poolers(situation).notHolding(stopping.switchover().request());
         if (open.isEmpty()) {
             if (new Poolers(situation).areThere()) {
-                SwitchoverEvents.step(draft, stopping.switchover(), "the poolers hold their clients");
+                SwitchoverEvents.step(draft, stopping.switchover(), "The poolers have paused their clients");
             }
             SwitchoverStart.fence(situation, draft);
         } else if (situation.phaseLasted(POOLERS) && isWritable()) {
             goBack(
                     Reason.POOLER_NOT_PAUSED,
-                    "the PgBouncer of " + String.join(", ", open) + " still has transactions open after "
+                    "the PgBouncer of " + String.join(", ", open) + " still has open transactions after "
                             + POOLERS.toSeconds() + " s");
         }
     }
 
-    /// Half-way stopped there is no way back: the release or the silence will come.
+    /// A switchover cannot be aborted once the primary has begun to stop. It will release its lease or go silent.
     private boolean isWritable() {
         return situation.of(situation.primary()).is(Condition.WRITABLE);
     }
@@ -122,7 +121,7 @@ public final class WhileStopping {
         draft.phase(new Phase.Steady(), new DecisionBuilder.Why(reason, why));
         draft.tell(EventDraft.of(
                         EventKind.REQUEST_FAILED,
-                        "the switchover failed, " + situation.primaryName() + " goes on as primary: " + why)
+                        "Switchover failed and " + situation.primaryName() + " stays primary: " + why)
                 .failed()
                 .because(reason)
                 .answering(stopping.switchover().request()));

@@ -100,7 +100,7 @@ public final class WhileUnregistered {
                 .toList();
     }
 
-    /// An agent of an earlier release, or one that has stored no view yet, sends heartbeats but no offer.
+    /// An agent of an earlier release, or an agent that has stored no view yet, sends heartbeats but no offer.
     private boolean hasNoNewerView(ClusterView view, NodeId node) {
         return situation.isHeard(node)
                 && situation

@@ -5,30 +5,30 @@ import io.pgbaton.contracts.decision.Phase;
 import java.util.List;
 import java.util.Optional;
 
-/// Whether a request can be done now.
+/// The result of checking whether a request can be executed now.
 public sealed interface Feasibility {
 
-    /// `steps` say what will happen, in order.
+    /// `steps` lists what will happen, in order.
     record Possible(List<String> steps) implements Feasibility {
         public Possible {
             steps = List.copyOf(steps);
         }
     }
 
-    /// What is missing may come by itself within seconds.
+    /// A precondition is not met, but may be met within seconds.
     record NotYet(Reason reason, String missing) implements Feasibility {}
 
     record Refused(Reason reason, String why) implements Feasibility {}
 
-    /// What stands against beginning anything in this phase; empty while a primary is in office.
+    /// Returns why no operation can start in this phase, or empty if the cluster is steady.
     static Optional<Feasibility> againstPhase(Phase phase) {
         return switch (phase) {
             case Phase.Steady _ -> Optional.empty();
-            case Phase.Unregistered _ -> Optional.of(refused("the cluster has no primary yet: register one first"));
+            case Phase.Unregistered _ -> Optional.of(refused("the cluster has no primary yet; register one first"));
             case Phase.Halted(var reason, var advice) ->
                 Optional.of(refused("the cluster is halted (" + reason.meaning() + "): " + advice));
             case Phase.Stopping _, Phase.Freezing _, Phase.Promoting _ ->
-                Optional.of(notYet("the primary is changing"));
+                Optional.of(notYet("a failover or switchover is in progress"));
         };
     }
 

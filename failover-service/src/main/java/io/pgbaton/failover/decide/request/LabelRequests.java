@@ -15,37 +15,37 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/// The labels that are set by command. They stand in the view beside those of the nodes' configuration, and count
-/// before them.
+/// Handles requests that set or remove cluster labels. These labels are stored in the view and override the labels
+/// in the nodes' configuration.
 record LabelRequests(Situation situation) {
 
     Feasibility check(Request.LabelCluster wish) {
         if (situation.view().phase() instanceof Phase.Unregistered) {
-            return Feasibility.refused("the cluster has no primary yet: register one first");
+            return Feasibility.refused("the cluster has no primary yet; register one first");
         }
         if (wish.labels().isEmpty() && wish.removed().isEmpty()) {
-            return Feasibility.refused("it names no label: give name=value, or one to remove");
+            return Feasibility.refused("no label was given; specify name=value or a label to remove");
         }
         if (!areLabels(wish.labels())) {
-            return Feasibility.refused("labels are " + Labels.RULE);
+            return Feasibility.refused("labels must be " + Labels.RULE);
         }
         Optional<String> foreign = wish.removed().stream()
                 .filter(name -> !situation.orders().labels().containsKey(name))
                 .findFirst();
         if (foreign.isPresent()) {
             boolean configured = situation.view().labels().containsKey(foreign.get());
-            return Feasibility.refused("no command has set the label " + foreign.get()
-                    + (configured ? ": it stands in the agent.conf of its nodes" : ""));
+            return Feasibility.refused("label " + foreign.get() + " was not set by a command"
+                    + (configured ? "; it is set in the nodes' agent.conf" : ""));
         }
         Map<String, String> all = after(wish).labels();
         return areLabels(set(wish)) && areLabels(all)
-                ? Feasibility.possible("its labels will be: " + written(all))
-                : Feasibility.refused("the cluster would have more labels than the 16 that can be: remove some first");
+                ? Feasibility.possible("set the cluster's labels to: " + written(all))
+                : Feasibility.refused("a cluster can have at most 16 labels; remove some first");
     }
 
     void takeUp(DecisionBuilder draft, Request request, Request.LabelCluster wish) {
         ClusterView labelled = after(wish);
-        String details = request.asked().by() + " labelled the cluster: " + written(labelled.labels());
+        String details = request.asked().by() + " set the cluster's labels to: " + written(labelled.labels());
         draft.bind(labelled.policy());
         draft.phase(situation.view().phase(), new DecisionBuilder.Why(Reason.LABELLED, details));
         draft.tell(EventDraft.of(EventKind.CLUSTER_LABELLED, details)
@@ -53,7 +53,7 @@ record LabelRequests(Situation situation) {
                 .answering(request.id()));
     }
 
-    /// What commands will have set.
+    /// Returns the labels set by commands after this request.
     private Map<String, String> set(Request.LabelCluster wish) {
         Map<String, String> set = new TreeMap<>(situation.orders().labels());
         wish.removed().forEach(set::remove);

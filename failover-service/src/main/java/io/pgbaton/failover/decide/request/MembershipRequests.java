@@ -19,7 +19,8 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// The requests about one member that hold until they are taken back: in or out of the cluster, from whom it streams.
+/// Handles requests that register or unregister a member or change its upstream. They stay in effect until they are
+/// reverted.
 final class MembershipRequests {
 
     private final Situation situation;
@@ -30,32 +31,32 @@ final class MembershipRequests {
 
     Feasibility register(NodeId node) {
         if (situation.view().member(node).isPresent()) {
-            return Feasibility.refused(situation.name(node) + " is a member of the cluster already");
+            return Feasibility.refused(situation.name(node) + " is already a member of the cluster");
         }
         if (situation.of(node).described().isEmpty() || !situation.isHeard(node)) {
             return Feasibility.notYet(
-                    "nothing heard of the agent of node " + node + " lately: start it, it joins by itself");
+                    "no recent heartbeat from the agent of node " + node + "; start the agent, and the node joins automatically");
         }
         return againstJoining(node)
                 .or(this::whileSteady)
-                .orElse(Feasibility.possible("let " + situation.name(node) + " join the cluster"));
+                .orElse(Feasibility.possible("add " + situation.name(node) + " to the cluster"));
     }
 
-    /// It would be waited for in vain.
+    /// Refuses a node that can never join, instead of waiting for it.
     private Optional<Feasibility> againstJoining(NodeId node) {
         String name = situation.name(node);
         SystemId system = situation.view().reign().systemId();
         if (situation.view().members().stream()
                 .anyMatch(member -> NodeName.same(member.profile().name(), name))) {
             return Optional.of(Feasibility.refused(
-                    "another member is called " + name + " already: give node " + node + " a node_name of its own"));
+                    "another member is already named " + name + "; give node " + node + " a unique node_name"));
         }
         return situation
                 .of(node)
                 .systemId()
                 .filter(own -> system != null && !own.equals(system))
-                .map(own -> Feasibility.refused("the data directory of " + name + " is of another database system, "
-                        + own + ": empty it, and clone the node"));
+                .map(own -> Feasibility.refused("the data directory of " + name + " has a different system identifier, "
+                        + own + "; empty it and clone the node"));
     }
 
     Feasibility unregister(Request.UnregisterNode wish) {
@@ -65,24 +66,24 @@ final class MembershipRequests {
         }
         if (situation.view().isPrimary(node)) {
             return Feasibility.refused(situation.name(node)
-                    + " is the primary: make another node primary first, pgbaton standby switchover");
+                    + " is the primary; run `pgbaton standby switchover` first");
         }
         List<String> downstream = downstreamOf(node);
         if (!downstream.isEmpty() && !wish.force()) {
             return Feasibility.refused(String.join(", ", downstream) + " streams from " + situation.name(node)
-                    + ": give it another upstream first, pgbaton standby follow, or unregister with --force");
+                    + "; change its upstream with `pgbaton standby follow` first, or unregister with --force");
         }
         if (SynchronousSet.cannotSpare(situation, node)) {
             return Feasibility.refused(notSpared(node));
         }
         return whileSteady()
                 .orElse(Feasibility.possible(
-                        "take " + situation.name(node) + " out of the cluster; its server, if it runs, runs on"));
+                        "remove " + situation.name(node) + " from the cluster without stopping its server"));
     }
 
     private String notSpared(NodeId node) {
-        return "commits have to wait for " + situation.name(node)
-                + ", and nobody can take its place: let another standby join first, or set synchronous-mode to on";
+        return "strict synchronous mode requires " + situation.name(node)
+                + ", and no other standby can replace it; add another standby first, or set synchronous-mode to on";
     }
 
     private List<String> downstreamOf(NodeId node) {
@@ -98,10 +99,10 @@ final class MembershipRequests {
             return Feasibility.refused("node " + node + " is not a server of this cluster");
         }
         if (situation.view().isPrimary(node)) {
-            return Feasibility.refused(situation.name(node) + " is the primary: it follows nobody");
+            return Feasibility.refused(situation.name(node) + " is the primary and cannot follow another node");
         }
         if (!situation.isHeard(node)) {
-            return Feasibility.notYet("nothing heard of the agent of " + situation.name(node) + " lately");
+            return Feasibility.notYet("no recent heartbeat from the agent of " + situation.name(node));
         }
         NodeId upstream = wish.upstream();
         String against = upstream == null ? null : new Cascade(situation).against(node, upstream);
@@ -110,11 +111,11 @@ final class MembershipRequests {
         }
         return whileSteady()
                 .orElse(Feasibility.possible(
-                        situation.name(node) + " streams from " + nameOf(upstream) + " from now on"));
+                        "make " + situation.name(node) + " stream from " + nameOf(upstream)));
     }
 
     private String nameOf(@Nullable NodeId upstream) {
-        return upstream == null ? "the primary, whoever that is," : situation.name(upstream);
+        return upstream == null ? "the current primary" : situation.name(upstream);
     }
 
     void takeUp(DecisionBuilder draft, Request request) {
@@ -125,26 +126,26 @@ final class MembershipRequests {
                 order(
                         draft,
                         orders.register(node),
-                        new DecisionBuilder.Why(Reason.NODE_REGISTERED, by + " lets node " + node + " join"));
+                        new DecisionBuilder.Why(Reason.NODE_REGISTERED, by + " registered node " + node + ""));
             case Request.UnregisterNode(NodeId node, boolean _) ->
                 order(
                         draft,
                         orders.unregister(node),
                         new DecisionBuilder.Why(
-                                Reason.NODE_UNREGISTERED, by + " takes " + situation.name(node) + " out"));
+                                Reason.NODE_UNREGISTERED, by + " unregistered " + situation.name(node)));
             case Request.FollowUpstream wish -> follow(draft, request, wish);
-            default -> throw new IllegalArgumentException("no wish about a member: " + request.wish());
+            default -> throw new IllegalArgumentException("not a membership request: " + request.wish());
         }
     }
 
-    /// Holds for a node that is no member yet, too: as soon as it is.
+    /// For a node that is not a member yet, the upstream applies as soon as it joins.
     void keepCourse(DecisionBuilder draft, Request request, NodeId node, NodeId upstream) {
         order(
                 draft,
                 situation.orders().with(new StandingOrders.Course(node, upstream)),
                 new DecisionBuilder.Why(
                         Reason.UPSTREAM_CHANGED,
-                        request.asked().by() + " has " + situation.name(node) + " cloned from, and stream from, "
+                        request.asked().by() + " requested that " + situation.name(node) + " is cloned from and streams from "
                                 + situation.name(upstream)));
     }
 
@@ -160,7 +161,7 @@ final class MembershipRequests {
                 members,
                 new DecisionBuilder.Why(
                         Reason.UPSTREAM_CHANGED,
-                        request.asked().by() + " has " + situation.name(node) + " stream from "
+                        request.asked().by() + " changed the upstream of " + situation.name(node) + " to "
                                 + situation.name(upstream)));
         draft.mark(Milestone.of(Milestone.Kind.FOLLOW_SENT, node));
         draft.command(version -> new Decision.Follow(
@@ -174,13 +175,13 @@ final class MembershipRequests {
         if (there) {
             draft.tell(EventDraft.of(
                             EventKind.STANDBY_FOLLOW,
-                            situation.name(node) + " streams from " + situation.name(upstream) + " already")
+                            situation.name(node) + " is already streaming from " + situation.name(upstream))
                     .about(node)
                     .answering(request.id()));
         }
     }
 
-    /// Behind another standby it is no candidate: the primary does not feed it.
+    /// A cascaded standby is not electable, because it does not stream from the primary.
     private ClusterView.Member moved(ClusterView.Member member, NodeId upstream) {
         boolean electable = member.electable() && situation.view().isPrimary(upstream);
         return new ClusterView.Member(member.node(), member.profile(), electable, upstream);
@@ -191,7 +192,7 @@ final class MembershipRequests {
         draft.phase(situation.view().phase(), why);
     }
 
-    /// Membership stands still while the primary changes.
+    /// The membership cannot change during a failover or switchover.
     private Optional<Feasibility> whileSteady() {
         return Feasibility.againstPhase(situation.view().phase());
     }

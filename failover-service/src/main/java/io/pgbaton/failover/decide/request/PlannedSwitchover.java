@@ -13,10 +13,11 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/// A switchover for later. It stands in the view, so that it outlives every restart; there is one at most.
+/// Handles a switchover that is scheduled for later. It is stored in the view, so it survives restarts. A cluster
+/// has at most one.
 public final class PlannedSwitchover {
 
-    /// Maintenance that could not begin for so long is over: a switchover out of the blue would surprise.
+    /// After this delay the maintenance window has probably ended, and operators would not expect a switchover.
     private static final Duration TOO_LATE = Duration.ofMinutes(5);
 
     private PlannedSwitchover() {}
@@ -25,13 +26,13 @@ public final class PlannedSwitchover {
         return situation
                 .orders()
                 .plannedSwitchover()
-                .map(planned -> Feasibility.possible("forget the switchover planned for " + planned.at()))
+                .map(planned -> Feasibility.possible("cancel the switchover planned for " + planned.at()))
                 .orElse(Feasibility.refused("no switchover is planned"));
     }
 
     static void plan(Situation situation, DecisionBuilder draft, Request request, Request.Switchover wish) {
         Instant at = wish.at() == null ? situation.now().instant() : wish.at();
-        situation.orders().plannedSwitchover().ifPresent(before -> end(draft, before, "another one was planned"));
+        situation.orders().plannedSwitchover().ifPresent(before -> end(draft, before, "it was replaced by another planned switchover"));
         String words = request.asked().by() + " planned a switchover for " + at;
         keep(
                 situation,
@@ -48,7 +49,7 @@ public final class PlannedSwitchover {
 
     static void cancel(Situation situation, DecisionBuilder draft, Request request) {
         situation.orders().plannedSwitchover().ifPresent(planned -> {
-            String words = request.asked().by() + " cancelled the switchover planned for " + planned.at();
+            String words = request.asked().by() + " canceled the switchover planned for " + planned.at();
             forget(situation, draft, words);
             end(draft, planned, words);
             draft.tell(EventDraft.of(EventKind.SWITCHOVER_PLANNED, words)
@@ -57,7 +58,7 @@ public final class PlannedSwitchover {
         });
     }
 
-    /// Begins it when it is due; what is in its way may go away for a while.
+    /// Starts the switchover when it is due. Temporary obstacles are retried for up to [#TOO_LATE].
     public static void beginInTime(Situation situation, DecisionBuilder draft) {
         Optional<StandingOrders.Planned> due = situation
                 .orders()
@@ -73,7 +74,7 @@ public final class PlannedSwitchover {
         switch (new SwitchoverCheck(situation, now).check()) {
             case Feasibility.Possible(List<String> _) -> {
                 if (late) {
-                    giveUp(situation, draft, planned, "it could not begin within " + TOO_LATE.toMinutes() + " minutes");
+                    giveUp(situation, draft, planned, "it could not start within " + TOO_LATE.toMinutes() + " minutes");
                 } else {
                     begin(situation, draft, planned);
                 }
@@ -96,12 +97,12 @@ public final class PlannedSwitchover {
                 new Phase.Switchover(planned.request(), planned.wish().to()));
         draft.tell(EventDraft.of(
                         EventKind.REQUEST_STEP,
-                        "the switchover that " + planned.by() + " planned for " + planned.at() + " begins")
+                        "Starting the switchover that " + planned.by() + " planned for " + planned.at())
                 .answering(planned.request()));
     }
 
     private static void giveUp(Situation situation, DecisionBuilder draft, StandingOrders.Planned planned, String why) {
-        forget(situation, draft, "the switchover planned for " + planned.at() + " was given up: " + why);
+        forget(situation, draft, "The switchover planned for " + planned.at() + " was abandoned: " + why);
         end(draft, planned, why);
     }
 
@@ -118,7 +119,7 @@ public final class PlannedSwitchover {
     private static void end(DecisionBuilder draft, StandingOrders.Planned planned, String why) {
         draft.tell(EventDraft.of(
                         EventKind.REQUEST_FAILED,
-                        "the switchover planned for " + planned.at() + " does not happen: " + why)
+                        "The switchover planned for " + planned.at() + " will not run: " + why)
                 .failed()
                 .because(Reason.SWITCHOVER_PLANNED)
                 .answering(planned.request()));

@@ -12,31 +12,31 @@ import io.pgbaton.failover.decide.state.Situation;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/// The requests that change the cluster's policy, and the pause that ends by itself. They are taken up in every
-/// phase: nothing about a change of primary depends on when they come.
+/// Handles requests that change the cluster's failover policy, and ends a timed pause. These requests are accepted
+/// in every phase, because their timing cannot affect a change of primary.
 public final class PolicyRequests {
 
     private PolicyRequests() {}
 
     static Feasibility check(Situation situation, Request.Wish wish) {
         if (situation.view().phase() instanceof Phase.Unregistered) {
-            return Feasibility.refused("the cluster has no primary yet: register one first");
+            return Feasibility.refused("the cluster has no primary yet; register one first");
         }
         ClusterPolicy policy = situation.view().policy();
         return switch (wish) {
             case Request.Pause(String _, Instant until) ->
                 until != null && !until.isAfter(situation.now().instant())
-                        ? Feasibility.refused("a pause until " + until + " is over already")
+                        ? Feasibility.refused("the end of the pause, " + until + ", is in the past")
                         : Feasibility.possible(
-                                "begin no failover" + (until == null ? " until it is resumed" : " until " + until));
+                                "pause automatic failover" + (until == null ? " until it is resumed" : " until " + until));
             case Request.Resume _ ->
                 policy.paused().isEmpty()
-                        ? Feasibility.refused("it is not paused")
-                        : Feasibility.possible("fail over again when it is due");
+                        ? Feasibility.refused("automatic failover is not paused")
+                        : Feasibility.possible("resume automatic failover");
             case Request.Acknowledge _ ->
                 policy.failedOver().filter(last -> !last.acknowledged()).isEmpty()
                         ? Feasibility.refused("there is no failover to acknowledge")
-                        : Feasibility.possible("the next failover need not wait for minimum-failover-interval");
+                        : Feasibility.possible("allow the next failover without waiting for minimum-failover-interval");
             case Request.RegisterPrimary _,
                     Request.Switchover _,
                     Request.CloneStandby _,
@@ -49,7 +49,7 @@ public final class PolicyRequests {
                     Request.ServeNode _,
                     Request.LabelCluster _,
                     Request.CancelSwitchover _,
-                    Request.RepeatView _ -> throw new IllegalArgumentException("no wish about the policy: " + wish);
+                    Request.RepeatView _ -> throw new IllegalArgumentException("not a policy request: " + wish);
         };
     }
 
@@ -97,7 +97,7 @@ public final class PolicyRequests {
                 .paused()
                 .filter(pause -> pause.isOver(situation.now().instant()))
                 .ifPresent(pause -> {
-                    String details = "the pause that " + pause.by() + " asked for ended at " + pause.until();
+                    String details = "The pause requested by " + pause.by() + " expired at " + pause.until();
                     unpause(situation, draft, details);
                     draft.tell(
                             EventDraft.of(EventKind.FAILOVER_RESUMED, details).because(Reason.RESUMED));
@@ -106,7 +106,7 @@ public final class PolicyRequests {
 
     private static void unpause(Situation situation, DecisionBuilder draft, String details) {
         if (situation.view().phase() instanceof Phase.Steady) {
-            // whatever else keeps it from failing over is told anew
+            // report any other hold on failover again
             draft.clear(Milestone.of(Milestone.Kind.REFUSAL_TOLD));
         }
         ClusterPolicy.@Nullable Pause none = null;

@@ -7,12 +7,12 @@ import io.pgbaton.contracts.report.NodeDescribed;
 import io.pgbaton.failover.decide.state.Situation;
 import java.util.List;
 
-/// The PgBouncers that agents of this cluster drive. Each holds its clients while a switchover has its primary
-/// stop, by itself, from the view; the primary is stopped when all of them say so.
+/// The PgBouncer instances that the cluster's agents manage. Each agent pauses its PgBouncer when the view shows a
+/// switchover. The primary is stopped once all of them report that they are paused.
 public record Poolers(Situation situation) {
 
-    /// Those that still let clients through. An agent that is not heard cannot hold anybody, and is not waited
-    /// for.
+    /// Returns the names of the nodes whose pooler is not paused yet. A silent agent cannot pause its pooler and is
+    /// not waited for.
     public List<String> notHolding(RequestId switchover) {
         return situation.view().members().stream()
                 .map(ClusterView.Member::node)

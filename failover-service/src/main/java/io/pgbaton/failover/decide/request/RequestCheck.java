@@ -15,7 +15,7 @@ import io.pgbaton.failover.evidence.NodeEvidence;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// The preconditions of each request, and what it would do.
+/// Checks the preconditions of a request and describes what it would do.
 public record RequestCheck(Situation situation) {
 
     public Feasibility check(Request.Wish wish) {
@@ -36,17 +36,17 @@ public record RequestCheck(Situation situation) {
             case Request.Pause _, Request.Resume _, Request.Acknowledge _ -> PolicyRequests.check(situation, wish);
             case Request.LabelCluster label -> new LabelRequests(situation).check(label);
             case Request.AcceptLoss accept -> acceptLoss(accept.to(), accept.confirmsStopped());
-            case Request.RepeatView _ -> Feasibility.possible("write the view in force once more");
+            case Request.RepeatView _ -> Feasibility.possible("rewrite the current view to the decision log");
         };
     }
 
-    /// Only where the lease of the primary is over, or nobody could say any more: a loss is never accepted for a
-    /// primary that may still write.
+    /// Allowed only if the primary's lease has ended, an election is open or the cluster is halted. A loss is never
+    /// accepted while the primary may still write.
     private Feasibility acceptLoss(@Nullable NodeId to, boolean stopConfirmed) {
         if (to != null && !situation.isServer(to)) {
             return Feasibility.refused("node " + to + " is not a server of this cluster");
         }
-        String target = to == null ? "the best of those that answer" : situation.name(to);
+        String target = to == null ? "the best standby that responds" : situation.name(to);
         boolean mayRun = situation.view().policy().leaseTerms().standalone()
                 && !situation.lease().isOverForCertain();
         Feasibility doable = mayRun && !stopConfirmed
@@ -54,20 +54,21 @@ public record RequestCheck(Situation situation) {
                         Reason.PRIMARY_MAY_BE_RUNNING,
                         Reason.PRIMARY_MAY_BE_RUNNING.meaning() + ": make sure that " + situation.primaryName()
                                 + " is stopped, then repeat the command with --unreachable-stopped")
-                : Feasibility.possible("promote " + target + ", also when acknowledged commits are lost");
+                : Feasibility.possible("promote " + target + ", even if acknowledged commits are lost");
         return switch (situation.view().phase()) {
-            case Phase.Unregistered _ -> Feasibility.refused("the cluster has no primary yet: register one first");
+            case Phase.Unregistered _ -> Feasibility.refused("the cluster has no primary yet; register one first");
             case Phase.Halted _, Phase.Freezing _ -> doable;
-            case Phase.Stopping _, Phase.Promoting _ -> Feasibility.notYet("the primary is changing");
+            case Phase.Stopping _, Phase.Promoting _ -> Feasibility.notYet("a failover or switchover is in progress");
             case Phase.Steady _ ->
                 situation.lease().isOver()
                         ? doable
                         : Feasibility.refused("primary " + situation.primaryName()
-                                + " is not lost: ask for a switchover to replace it");
+                                + " is not down; use a switchover to replace it");
         };
     }
 
-    /// repmgr's `standby promote`: only where the primary is lost and nothing automatic takes its place.
+    /// Checks repmgr's `standby promote`, which is allowed only if the primary is down and was not replaced
+    /// automatically.
     private Feasibility promote(NodeId to) {
         Optional<ClusterView.Member> member = situation.view().member(to);
         if (member.filter(one -> one.profile().kind() == NodeProfile.Kind.SERVER)
@@ -76,60 +77,61 @@ public record RequestCheck(Situation situation) {
         }
         String name = situation.name(to);
         Feasibility doable = Feasibility.possible(
-                "open a new election", "promote " + name + " unless another one holds more; what neither has is lost");
+                "open a new election", "promote " + name + " unless another standby has more WAL; WAL that neither has is lost");
         return switch (situation.view().phase()) {
-            case Phase.Unregistered _ -> Feasibility.refused("the cluster has no primary yet: register one first");
+            case Phase.Unregistered _ -> Feasibility.refused("the cluster has no primary yet; register one first");
             case Phase.Halted _, Phase.Freezing _ -> unlessAllHadLeft(to, doable);
-            case Phase.Stopping _, Phase.Promoting _ -> Feasibility.notYet("the primary is changing");
+            case Phase.Stopping _, Phase.Promoting _ -> Feasibility.notYet("a failover or switchover is in progress");
             case Phase.Steady _ -> {
                 if (situation.lease().isOver()) {
                     yield unlessAllHadLeft(to, doable);
                 }
                 yield Feasibility.refused(
                         situation.view().isPrimary(to)
-                                ? name + " is the primary already"
-                                : "primary " + situation.primaryName() + " is not lost: replace it by a switchover,"
-                                        + " pgbaton standby switchover --to " + name);
+                                ? name + " is already the primary"
+                                : "primary " + situation.primaryName() + " is not down; to replace it, run"
+                                        + " `pgbaton standby switchover --to " + name + "`");
             }
         };
     }
 
-    /// An election would wait for ever where no standby had followed the primary to its end: that takes another word.
+    /// If no standby was following the primary when it was lost, the election would wait forever. That case
+    /// requires `accept-loss`.
     private Feasibility unlessAllHadLeft(NodeId to, Feasibility doable) {
         boolean isFormer = situation.view().isPrimary(to) || FreezeAnswers.wasPrimary(situation, situation.of(to));
         boolean isAnyFit = situation.view().members().stream()
                 .anyMatch(member -> !situation.view().isPrimary(member.node()) && situation.mayVote(member));
         return isFormer || isAnyFit
                 ? doable
-                : Feasibility.refused(situation.name(to) + " was down, detached from " + situation.primaryName()
-                        + " or of priority 0 already when that was lost, and may lack what it acknowledged:"
+                : Feasibility.refused(situation.name(to) + " was down, detached or had priority 0 when " + situation.primaryName()
+                        + " was lost, so it may lack acknowledged commits; run"
                         + " `pgbaton cluster accept-loss --cluster "
                         + situation.view().cluster() + " --to-node-id "
                         + to + (situation.lease().isOverForCertain() ? "" : " --unreachable-stopped")
-                        + "` promotes it all the same");
+                        + "` to promote it anyway");
     }
 
     private Feasibility register(NodeId id) {
         if (!(situation.view().phase() instanceof Phase.Unregistered)) {
-            String primary = situation.view().primary().map(situation::name).orElse("nobody");
-            return Feasibility.refused("the cluster has a primary already: " + primary);
+            String primary = situation.view().primary().map(situation::name).orElse("unknown");
+            return Feasibility.refused("the cluster already has a primary: " + primary);
         }
         NodeEvidence node = situation.of(id);
         if (node.described().isEmpty() || node.heard().isEmpty() || !situation.isHeard(id)) {
-            return Feasibility.notYet("nothing heard of the agent of node " + id + " lately");
+            return Feasibility.notYet("no recent heartbeat from the agent of node " + id);
         }
         if (node.isDuplicate(situation.moment())) {
-            return new Feasibility.Refused(Reason.DUPLICATE_NODE, "two agents speak under node id " + id);
+            return new Feasibility.Refused(Reason.DUPLICATE_NODE, "two agents use node ID " + id);
         }
         String name = situation.name(id);
         return switch (node.heard().orElseThrow().condition()) {
             case WRITABLE ->
-                Feasibility.possible(name + " is writable already: adopt it as primary under a first term");
-            case STREAMING, DETACHED -> Feasibility.possible("promote " + name + " under a first term");
+                Feasibility.possible("adopt " + name + ", which is already writable, as the first primary");
+            case STREAMING, DETACHED -> Feasibility.possible("promote " + name + " as the first primary");
             case BUSY -> Feasibility.notYet("the server of " + name + " is starting");
             case DOWN -> Feasibility.notYet("the server of " + name + " is not running");
-            case EMPTY -> Feasibility.refused(name + " has an empty data directory: run initdb first");
-            case WITNESS -> Feasibility.refused(name + " is a witness: it has no server");
+            case EMPTY -> Feasibility.refused(name + " has an empty data directory; run initdb first");
+            case WITNESS -> Feasibility.refused(name + " is a witness and has no server");
         };
     }
 
@@ -140,29 +142,29 @@ public record RequestCheck(Situation situation) {
         }
         NodeEvidence node = situation.of(id);
         if (node.described().isEmpty() || !situation.isHeard(id)) {
-            return Feasibility.notYet("nothing heard of the agent of node " + id + " lately");
+            return Feasibility.notYet("no recent heartbeat from the agent of node " + id);
         }
         String name = situation.name(id);
         if (node.heartbeat().orElseThrow().server().state() == ServerState.REBUILDING) {
             return Feasibility.refused(
-                    name + " is being rebuilt: let it end, `pgbaton cluster show` says how far it is");
+                    name + " is being rebuilt; wait until it finishes (`pgbaton cluster show` shows the progress)");
         }
         if (!node.is(Condition.EMPTY)) {
             return Feasibility.refused(
-                    "the data directory of " + name + " is not empty: empty it first, or rejoin the node");
+                    "the data directory of " + name + " is not empty; empty it first, or rejoin the node");
         }
         String unfit = upstream == null ? null : new Cascade(situation).against(id, upstream);
         if (unfit != null) {
             return Feasibility.refused(unfit);
         }
         String source = upstream == null ? situation.primaryName() : situation.name(upstream);
-        return Feasibility.possible("copy " + source + " into " + name, "start it and stream from " + source);
+        return Feasibility.possible("copy " + source + " to " + name, "start it and stream from " + source);
     }
 
     private Feasibility rejoin(NodeId id) {
         if (situation.view().phase() instanceof Phase.Halted) {
             return situation.isServer(id)
-                    ? Feasibility.possible("open a new election, with " + situation.name(id) + " taking part")
+                    ? Feasibility.possible("open a new election that includes " + situation.name(id))
                     : Feasibility.refused("node " + id + " is not a server of this cluster");
         }
         Optional<Feasibility> against = againstPrimary();
@@ -177,23 +179,23 @@ public record RequestCheck(Situation situation) {
             return Feasibility.refused(situation.name(id) + " is the primary");
         }
         if (!situation.isHeard(id)) {
-            return Feasibility.notYet("nothing heard of the agent of " + situation.name(id) + " lately");
+            return Feasibility.notYet("no recent heartbeat from the agent of " + situation.name(id));
         }
         if (situation.orders().resting().contains(id)) {
             return Feasibility.refused(
-                    situation.name(id) + " was stopped by an operator: start it, pgbaton node service --action=start");
+                    situation.name(id) + " was stopped by an operator; start it with `pgbaton node service --action=start`");
         }
         if (situation.of(id).hangs()) {
             return Feasibility.refused(situation.name(id) + ServerActionRequests.RESTART_IT);
         }
-        // nothing would happen, and nothing would tell that it has
+        // the agent would do nothing, so no event would complete the request
         if (situation.of(id).is(Condition.STREAMING)) {
-            return Feasibility.refused(situation.name(id) + " is a standby already and streams");
+            return Feasibility.refused(situation.name(id) + " is already a streaming standby");
         }
-        return Feasibility.possible(situation.name(id) + " comes back as a standby of " + situation.primaryName());
+        return Feasibility.possible("rejoin " + situation.name(id) + " as a standby of " + situation.primaryName());
     }
 
-    /// Empty when there is a primary to copy from.
+    /// Returns empty if there is a healthy primary to copy from.
     private Optional<Feasibility> againstPrimary() {
         return Feasibility.againstPhase(situation.view().phase()).or(this::primaryNotWell);
     }
@@ -203,6 +205,6 @@ public record RequestCheck(Situation situation) {
                 situation.of(situation.primary()).is(Condition.WRITABLE) && situation.isHeard(situation.primary());
         return well
                 ? Optional.empty()
-                : Optional.of(Feasibility.notYet("primary " + situation.primaryName() + " is not well"));
+                : Optional.of(Feasibility.notYet("primary " + situation.primaryName() + " is unhealthy"));
     }
 }

@@ -24,19 +24,19 @@ import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Takes requests up, one at a time, or refuses them; every one is answered by an event.
+/// Accepts or refuses pending requests, one at a time. Every request gets an event as its response.
 public final class RequestIntake {
 
-    /// For what may come by itself: a node's description, the end of an election.
+    /// How long a request waits for a temporary condition, such as a missing node description or an open election.
     private static final Duration PATIENCE = Duration.ofSeconds(15);
 
-    /// A request this old was asked of a service that did not run; whoever asked has moved on.
+    /// A request of this age was sent while no service was running, and its sender has stopped waiting.
     private static final Duration EXPIRY = Duration.ofSeconds(60);
 
     private static final DecisionBuilder.Why LOSS_ACCEPTED =
             new DecisionBuilder.Why(Reason.LOSS_ACCEPTED, "an operator accepted that commits may be lost");
     private static final DecisionBuilder.Why CHOSEN =
-            new DecisionBuilder.Why(Reason.CHOSEN_BY_OPERATOR, "an operator named who it shall be");
+            new DecisionBuilder.Why(Reason.CHOSEN_BY_OPERATOR, "an operator requested the new primary");
 
     private final Situation situation;
     private final DecisionBuilder draft;
@@ -77,11 +77,11 @@ public final class RequestIntake {
             refuse(
                     request,
                     Reason.REQUEST_REFUSED,
-                    "it expired: it was asked " + age.toSeconds() + " s before it was read");
+                    "it expired, because it was sent " + age.toSeconds() + " s before it was read");
             return;
         }
         if (isOvertaken(pending)) {
-            refuse(request, Reason.SWITCHOVER_REFUSED, "the primary has changed since it was asked");
+            refuse(request, Reason.SWITCHOVER_REFUSED, "the primary has changed since the request was sent");
             return;
         }
         switch (new RequestCheck(situation).check(request.wish())) {
@@ -95,7 +95,8 @@ public final class RequestIntake {
         }
     }
 
-    /// Whoever names nobody wants to leave the primary there was: another one must not be moved for it.
+    /// A switchover without a target is meant to move away from the primary at the time of the request. It must not
+    /// move a newer primary.
     private boolean isOvertaken(ServiceMemory.PendingRequest pending) {
         return pending.request().wish() instanceof Request.Switchover wish
                 && wish.to() == null
@@ -112,7 +113,7 @@ public final class RequestIntake {
         draft.settle(request.id());
         draft.tell(EventDraft.of(
                         EventKind.REQUEST_REFUSED,
-                        "refused what " + request.asked().by() + " asked: " + why)
+                        "Request from " + request.asked().by() + " refused: " + why)
                 .failed()
                 .because(reason)
                 .answering(request.id()));
@@ -121,7 +122,7 @@ public final class RequestIntake {
     private void accept(Request request, List<String> steps) {
         draft.settle(request.id());
         String plan = String.join("; ", steps);
-        String what = request.asked().dryRun() ? " asked to check, and nothing is done: " : " asked: ";
+        String what = request.asked().dryRun() ? " requested a dry run (no changes made): " : " requested: ";
         draft.tell(EventDraft.of(EventKind.REQUEST_ACCEPTED, request.asked().by() + what + plan)
                 .answering(request.id())
                 .with("dry_run", Boolean.toString(request.asked().dryRun())));
@@ -148,7 +149,7 @@ public final class RequestIntake {
             case Request.AcceptLoss wish -> acceptLoss(request, wish);
             case Request.RepeatView _ ->
                 draft.keep(new DecisionBuilder.Why(
-                        Reason.VIEW_REPEATED, request.asked().by() + " asked for it"));
+                        Reason.VIEW_REPEATED, request.asked().by() + " requested a rewrite of the view"));
         }
     }
 
@@ -160,7 +161,7 @@ public final class RequestIntake {
         choose(new Phase.Switchover(request.id(), wish.to()), LOSS_ACCEPTED);
     }
 
-    /// An open election goes on under its term; otherwise a new one is opened.
+    /// Continues an open election under its term, or else opens a new one.
     private void choose(Phase.Switchover wish, DecisionBuilder.Why why) {
         if (situation.view().phase() instanceof Phase.Freezing open) {
             SwitchoverEvents.fail(draft, open.switchover(), why.reason());
@@ -177,7 +178,7 @@ public final class RequestIntake {
                 why.explanation());
     }
 
-    /// A cluster's first term; above whatever this node promised in an earlier life.
+    /// Starts the cluster's first term, above any term that the node promised earlier.
     private void register(Request request, NodeId id) {
         NodeEvidence node = situation.of(id);
         Term first = situation.nextTerm();
@@ -220,7 +221,7 @@ public final class RequestIntake {
                         switchover == null && !released ? Reason.PRIMARY_SILENT : cause,
                         released,
                         switchover),
-                "an operator opened a new election");
+                "An operator opened a new election");
     }
 
     private void clone(Request request, Request.CloneStandby wish) {

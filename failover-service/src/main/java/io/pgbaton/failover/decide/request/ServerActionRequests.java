@@ -14,12 +14,12 @@ import io.pgbaton.failover.decide.state.Situation;
 import io.pgbaton.failover.evidence.Condition;
 import java.util.Optional;
 
-/// What an operator wants done to one server by itself: start, stop, restart, reload, checkpoint. The primary is
-/// never stopped this way: a lease that ends is a failover.
+/// Handles requests to start, stop, restart, reload or checkpoint one server. The primary cannot be stopped this
+/// way, because the end of its lease would cause a failover.
 final class ServerActionRequests {
 
     static final String RESTART_IT =
-            "'s server hangs: pgbaton node service --action=restart kills it and starts it again";
+            "'s server is hung; run `pgbaton node service --action=restart` to kill and restart it";
 
     private final Situation situation;
 
@@ -34,12 +34,12 @@ final class ServerActionRequests {
             return Feasibility.refused("node " + node + " is not a member of this cluster");
         }
         if (member.get().profile().kind() == NodeProfile.Kind.WITNESS) {
-            return Feasibility.refused(situation.name(node) + " is a witness: it has no server");
+            return Feasibility.refused(situation.name(node) + " is a witness and has no server");
         }
         if (!situation.isHeard(node)) {
-            return Feasibility.notYet("nothing heard of the agent of " + situation.name(node) + " lately");
+            return Feasibility.notYet("no recent heartbeat from the agent of " + situation.name(node));
         }
-        // a standby that was stopped may be the one that is missed
+        // starting is allowed in every phase, because an election may be waiting for the stopped standby
         Optional<Feasibility> against = wish.action() == ServiceAction.START
                 ? Optional.empty()
                 : Feasibility.againstPhase(situation.view().phase());
@@ -50,11 +50,11 @@ final class ServerActionRequests {
         String name = situation.name(wish.node());
         return switch (wish.action()) {
             case RELOAD, CHECKPOINT -> Feasibility.possible(wish.action().word() + " " + name);
-            case START -> Feasibility.refused(name + " is the primary and runs");
+            case START -> Feasibility.refused(name + " is the primary and is already running");
             case STOP, RESTART ->
                 Feasibility.refused(
-                        name + " is the primary: make another node primary first, pgbaton standby switchover, and "
-                                + wish.action().word() + " it then");
+                        name + " is the primary; run `pgbaton standby switchover` first, then "
+                                + wish.action().word() + " it");
         };
     }
 
@@ -66,7 +66,7 @@ final class ServerActionRequests {
             case START -> hangs ? Feasibility.refused(name + RESTART_IT) : start(wish.node(), down);
             case STOP -> stop(wish.node(), down);
             case RESTART ->
-                hangs ? Feasibility.possible("kill " + name + ", which hangs, and start it") : whenUp(wish, down);
+                hangs ? Feasibility.possible("kill the hung server of " + name + " and start it again") : whenUp(wish, down);
             case RELOAD, CHECKPOINT -> hangs ? Feasibility.refused(name + RESTART_IT) : whenUp(wish, down);
         };
     }
@@ -78,42 +78,43 @@ final class ServerActionRequests {
         }
         return Feasibility.refused(
                 isOrderedToRest(wish.node())
-                        ? name + " is down: start it, pgbaton node service --action=start"
+                        ? name + " is down; start it with `pgbaton node service --action=start`"
                         : name
-                                + " is down and its agent brings it back by itself: see its log, or pgbaton node rejoin");
+                                + " is down and its agent restarts it automatically; see the agent's log, or run `pgbaton node rejoin`");
     }
 
     private Feasibility stop(NodeId node, boolean down) {
         String name = situation.name(node);
         if (isOrderedToRest(node) && down) {
-            return Feasibility.refused(name + " is stopped already");
+            return Feasibility.refused(name + " is already stopped");
         }
         if (SynchronousSet.cannotSpare(situation, node)) {
             return Feasibility.refused(
-                    "commits have to wait for " + name + ", and nobody can take its place: they would"
-                            + " hang; let another standby join first, or set synchronous-mode to on");
+                    "strict synchronous mode requires " + name + ", and no other standby can replace it, so commits would"
+                            + " block; add another standby first, or set synchronous-mode to on");
         }
         return Feasibility.possible(
-                "stop " + name + " and leave it down until it is started: pgbaton node service --action=start");
+                "stop " + name + " and keep it down until `pgbaton node service --action=start` is run");
     }
 
     private Feasibility start(NodeId node, boolean down) {
         String name = situation.name(node);
         if (!down) {
-            return Feasibility.refused(name + " runs already");
+            return Feasibility.refused(name + " is already running");
         }
         return isOrderedToRest(node)
                 ? Feasibility.possible("start " + name)
                 : Feasibility.refused(
-                        name + " is down and nobody stopped it, so its agent brings it back by itself: see"
-                                + " its log, or pgbaton node rejoin");
+                        name + " is down but was not stopped by an operator, so its agent restarts it automatically; see"
+                                + " the agent's log, or run `pgbaton node rejoin`");
     }
 
     private boolean isOrderedToRest(NodeId node) {
         return situation.orders().resting().contains(node);
     }
 
-    /// The order stands in the view before the agent is told: nobody brings back what is to rest.
+    /// The order is stored in the view before the command is sent, so that a stopped node is not restarted
+    /// automatically.
     void takeUp(DecisionBuilder draft, Request request, Request.ServeNode wish) {
         NodeId node = wish.node();
         StandingOrders orders = situation.orders();
@@ -143,7 +144,7 @@ final class ServerActionRequests {
 
     private void order(DecisionBuilder draft, StandingOrders orders, Request request, Request.ServeNode wish) {
         draft.bind(situation.view().policy().with(orders));
-        String words = request.asked().by() + " asked to " + wish.action().word() + " " + situation.name(wish.node());
+        String words = request.asked().by() + " requested to " + wish.action().word() + " " + situation.name(wish.node());
         draft.phase(situation.view().phase(), new DecisionBuilder.Why(Reason.NODE_RESTING, words));
     }
 }

@@ -13,36 +13,36 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Whether the primary can hand over without a loss: checked before anything is stopped.
+/// Checks, before anything is stopped, whether a switchover can complete without data loss.
 record SwitchoverCheck(Situation situation, Request.Switchover wish) {
 
     Feasibility check() {
         return wish.at() == null ? now() : later(wish.at());
     }
 
-    /// What stands in its way now may be gone by then; it is checked again when it is due.
+    /// Ignores current obstacles, because a planned switchover is checked again when it is due.
     private Feasibility later(Instant at) {
         if (situation.view().phase() instanceof Phase.Unregistered) {
             return refused("the cluster has no primary yet");
         }
         if (!at.isAfter(situation.now().instant())) {
-            return refused(at + " is over already");
+            return refused(at + " is in the past");
         }
         NodeId to = wish.to();
         if (to != null && situation.view().member(to).isEmpty()) {
             return refused("node " + to + " is not a member of this cluster");
         }
         String target = to == null ? "the best standby" : situation.name(to);
-        return new Feasibility.Possible(List.of("hand over to " + target + " at " + at, "check again then"));
+        return new Feasibility.Possible(List.of("switch over to " + target + " at " + at, "repeat the checks at that time"));
     }
 
     private Feasibility now() {
         NodeId to = wish.to();
         return switch (situation.view().phase()) {
             case Phase.Unregistered _ -> refused("the cluster has no primary yet");
-            // whoever names nobody wants to leave the primary that is being left
+            // a request without a target is meant to replace the primary that is already being replaced
             case Phase.Stopping _, Phase.Freezing _, Phase.Promoting _ ->
-                to == null ? refused("the primary is changing already") : notYet("the primary is changing already");
+                to == null ? refused("a failover or switchover is already in progress") : notYet("a failover or switchover is already in progress");
             case Phase.Halted _ -> outOfHalt(to);
             case Phase.Steady _ -> fromSteady(to);
         };
@@ -53,17 +53,17 @@ record SwitchoverCheck(Situation situation, Request.Switchover wish) {
             return refused("node " + to + " is not a server of this cluster");
         }
         String target = to == null ? "the best standby" : situation.name(to);
-        return new Feasibility.Possible(List.of("open a new election", "promote " + target + ", accepting the loss"));
+        return new Feasibility.Possible(List.of("open a new election", "promote " + target + ", accepting data loss"));
     }
 
     private Feasibility fromSteady(@Nullable NodeId to) {
         NodeId primary = situation.primary();
         if (!situation.isHeard(primary) || !situation.of(primary).is(Condition.WRITABLE)) {
-            return notYet("primary " + situation.primaryName() + " is not well");
+            return notYet("primary " + situation.primaryName() + " is unhealthy");
         }
         Optional<String> costly = wish.byForce() ? Optional.empty() : new SwitchoverObstacles(situation).against();
         if (costly.isPresent()) {
-            return notYet(costly.get() + "; --force does it nevertheless");
+            return notYet(costly.get() + "; use --force to switch over anyway");
         }
         return to == null ? toTheBest() : toNamed(to);
     }
@@ -80,12 +80,12 @@ record SwitchoverCheck(Situation situation, Request.Switchover wish) {
                 .filter(member -> !situation.view().isPrimary(member.node()))
                 .flatMap(member -> against(member).stream())
                 .toList();
-        return reasons.isEmpty() ? "the cluster has none" : String.join("; ", reasons);
+        return reasons.isEmpty() ? "the cluster has no standby" : String.join("; ", reasons);
     }
 
     private Feasibility toNamed(NodeId to) {
         if (situation.view().isPrimary(to)) {
-            return refused(situation.name(to) + " is the primary already");
+            return refused(situation.name(to) + " is already the primary");
         }
         Optional<ClusterView.Member> member = situation.view().member(to);
         if (member.isEmpty()) {
@@ -97,21 +97,21 @@ record SwitchoverCheck(Situation situation, Request.Switchover wish) {
         return against(member.get()).map(SwitchoverCheck::notYet).orElseGet(() -> possible(situation.name(to)));
     }
 
-    /// What speaks against promoting this standby now.
+    /// Returns why this standby cannot be promoted at the moment.
     private Optional<String> against(ClusterView.Member member) {
         String name = situation.name(member.node());
         if (!situation.isHeard(member.node())) {
-            return Optional.of("nothing heard of the agent of " + name + " lately");
+            return Optional.of("no recent heartbeat from the agent of " + name);
         }
         if (!situation.of(member.node()).is(Condition.STREAMING)) {
-            return Optional.of(name + " does not stream");
+            return Optional.of(name + " is not streaming");
         }
         if (!member.electable()) {
-            return Optional.of(name + " may not be promoted at the moment");
+            return Optional.of(name + " is not electable at the moment");
         }
         long lag = lagOf(member.node());
         if (lag > situation.rules().maximumLag() && !wish.byForce()) {
-            return Optional.of(name + " is " + lag + " bytes behind, more than "
+            return Optional.of(name + " is " + lag + " bytes behind, above the limit of "
                     + situation.rules().maximumLag());
         }
         return new SwitchoverObstacles(situation).against(member.node(), wish.byForce());
@@ -127,11 +127,11 @@ record SwitchoverCheck(Situation situation, Request.Switchover wish) {
     }
 
     private Feasibility possible(String target) {
-        String first = new Poolers(situation).areThere() ? "have the poolers hold their clients; " : "";
+        String first = new Poolers(situation).areThere() ? "pause the poolers' clients; " : "";
         return new Feasibility.Possible(List.of(
                 first + "stop " + situation.primaryName() + " cleanly, after a checkpoint",
                 "promote " + target + " under term " + situation.nextTerm(),
-                "the other standbys follow, and " + situation.primaryName() + " comes back as a standby"));
+                "make the other standbys follow it, and rejoin " + situation.primaryName() + " as a standby"));
     }
 
     private static Feasibility notYet(String missing) {

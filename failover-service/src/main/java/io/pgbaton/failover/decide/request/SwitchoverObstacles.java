@@ -8,11 +8,11 @@ import io.pgbaton.failover.decide.state.FailoverRules;
 import io.pgbaton.failover.decide.state.Situation;
 import java.util.Optional;
 
-/// What a switchover would cost or lack, from what the agents say of their servers every ten seconds. An agent that
-/// says nothing of it (an older one, or a server that has just come up) stands in nobody's way.
+/// Finds conditions that make a switchover slow or harmful, from the readiness that agents report every ten
+/// seconds. A missing report, from an older agent or a server that has just started, is not an obstacle.
 record SwitchoverObstacles(Situation situation) {
 
-    /// On the primary: what makes its clean stop long, or breaks off work. Empty when nothing does.
+    /// Returns a condition on the primary that would delay a clean shutdown or abort work.
     Optional<String> against() {
         FailoverRules.Handover limits = situation.rules().conduct().handover();
         String name = situation.primaryName();
@@ -23,21 +23,21 @@ record SwitchoverObstacles(Situation situation) {
         Readiness ready = primary.get();
         Long waiting = ready.archiveReady();
         if (waiting != null && waiting > limits.archiveReady()) {
-            return Optional.of(waiting + " segments of " + name + " wait to be archived, more than "
-                    + limits.archiveReady() + ", and a clean stop waits for them");
+            return Optional.of(waiting + " WAL segments of " + name + " are waiting to be archived (the limit is "
+                    + limits.archiveReady() + "), and a clean shutdown would wait for them");
         }
         if (ready.preparedTransactions() > 0) {
             return Optional.of(name + " has " + ready.preparedTransactions()
-                    + " prepared transactions, which would stay open: commit or roll them back");
+                    + " prepared transactions that would stay open; commit them or roll them back");
         }
         long seconds = ready.oldestTransactionMillis() / 1_000;
         return seconds >= limits.oldestTransaction().toSeconds()
-                ? Optional.of("a transaction on " + name + " is open for " + seconds + " s and would be broken off")
+                ? Optional.of("a transaction on " + name + " has been open for " + seconds + " s and would be aborted")
                 : Optional.empty();
     }
 
-    /// On the standby that is to take over: what it lacks to feed the others and to write. WAL senders and slots
-    /// cannot be done without, also when forced.
+    /// Returns a resource that the candidate lacks as a primary. Forcing the switchover does not override a lack of
+    /// WAL senders or replication slots.
     Optional<String> against(NodeId candidate, boolean forced) {
         String name = situation.name(candidate);
         Optional<Readiness.Spare> known = situation.of(candidate).readiness().map(Readiness::spare);
@@ -48,20 +48,20 @@ record SwitchoverObstacles(Situation situation) {
         long followers = followers(candidate);
         if (spare.walSenders() < followers) {
             return Optional.of(name + " has " + spare.walSenders() + " free WAL senders for " + followers
-                    + " standbys: raise max_wal_senders");
+                    + " standbys; increase max_wal_senders");
         }
         if (spare.slots() < followers) {
             return Optional.of(name + " has " + spare.slots() + " free replication slots for " + followers
-                    + " standbys: raise max_replication_slots");
+                    + " standbys; increase max_replication_slots");
         }
         long least = situation.rules().conduct().handover().spareWalBytes();
         return spare.walBytes() < least && !forced
-                ? Optional.of(name + " has " + spare.walBytes() + " bytes left for its log, less than " + least
-                        + "; --force does it nevertheless")
+                ? Optional.of(name + " has " + spare.walBytes() + " bytes of disk space free for WAL, less than " + least
+                        + "; use --force to switch over anyway")
                 : Optional.empty();
     }
 
-    /// Who will stream from it and does not yet.
+    /// Counts the nodes that will start to stream from the candidate.
     private long followers(NodeId candidate) {
         return situation.view().members().stream()
                 .filter(member -> member.profile().kind() == NodeProfile.Kind.SERVER)

@@ -7,7 +7,7 @@ import io.pgbaton.failover.decide.result.DecisionBuilder;
 import io.pgbaton.failover.decide.state.Milestone;
 import io.pgbaton.failover.decide.state.Situation;
 
-/// Begins a switchover: the poolers hold their clients first, then the primary is told to stop.
+/// Starts a switchover. The poolers pause their clients first, and then the primary is fenced.
 public final class SwitchoverStart {
 
     private SwitchoverStart() {}
@@ -17,7 +17,7 @@ public final class SwitchoverStart {
         draft.phase(
                 new Phase.Stopping(switchover),
                 new DecisionBuilder.Why(
-                        Reason.SWITCHOVER_REQUESTED, "hand over from " + situation.primaryName() + " to " + target));
+                        Reason.SWITCHOVER_REQUESTED, "Switchover from " + situation.primaryName() + " to " + target));
         draft.mark(Milestone.of(Milestone.Kind.SWITCHOVER_STARTED));
         if (!new Poolers(situation).areThere()) {
             fence(situation, draft);

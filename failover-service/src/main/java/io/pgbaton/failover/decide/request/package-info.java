@@ -1,4 +1,4 @@
-/// What operators ask for: checked, answered, and carried into the view.
+/// Operator requests: their preconditions, their responses and their effect on the view.
 @NullMarked
 package io.pgbaton.failover.decide.request;
 

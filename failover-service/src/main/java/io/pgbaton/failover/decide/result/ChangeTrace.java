@@ -7,11 +7,11 @@ import io.pgbaton.contracts.text.Traceparent;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// A change of the primary is one trace. The decision that begins it names it, and the views carry it on, so that
-/// whoever finishes what another instance began adds to the same one; as does an agent that follows the new primary.
+/// Assigns one trace to each change of primary. The decision that starts the change creates the trace ID, and the
+/// views carry it. An instance that takes over, and the agents that follow the new primary, add to the same trace.
 record ChangeTrace(ClusterView view) {
 
-    /// What the next view carries, in which the cluster is in the phase `next`.
+    /// Returns the trace context for the next view, whose phase is `next`.
     @Nullable
     String in(Phase next) {
         return isSettled(view.phase()) && !isSettled(next)
@@ -20,7 +20,8 @@ record ChangeTrace(ClusterView view) {
                 : view.traceparent();
     }
 
-    /// For the events of a decision that brings `change`, null for none; empty when no primary is changing.
+    /// Returns the trace context for the events of a decision, or empty if the primary is not changing. `change` is
+    /// null if the decision keeps the view.
     Optional<String> ofEvents(Decision.@Nullable ViewChanged change) {
         ClusterView next = change == null ? view : change.view();
         return isSettled(view.phase()) && isSettled(next.phase())

@@ -24,7 +24,7 @@ import java.util.Set;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
-/// A decision while it is being written. Commands stand on the view that the same decision brings, so they get their
+/// Collects the parts of one decision. Commands are based on the view of the same decision, so they get their
 /// version last.
 public final class DecisionBuilder {
 
@@ -45,7 +45,7 @@ public final class DecisionBuilder {
         this.policy = situation.view().policy();
     }
 
-    /// The view that this decision brings is bound by `next`; to be said before what else changes in it.
+    /// Sets the policy of the next view. Call it before the method that changes the view.
     public void bind(ClusterPolicy next) {
         policy = next;
     }
@@ -61,12 +61,12 @@ public final class DecisionBuilder {
         change = new Decision.ViewChanged(next, view.version(), why.reason(), why.explanation());
     }
 
-    /// The view in force once more, as it stands: to every reader no change.
+    /// Writes the current view again, unchanged.
     public void keep(Why why) {
         write(situation.view(), why);
     }
 
-    /// Writes `view` under its own version. Only a reader that has no view takes it (rules O5, O6).
+    /// Writes `view` under its own version. Only a reader that has no view accepts it (rules O5, O6).
     public void write(ClusterView view, Why why) {
         change = new Decision.ViewChanged(view, view.version() - 1, why.reason(), why.explanation());
     }
@@ -103,12 +103,12 @@ public final class DecisionBuilder {
         facts.put(name, value);
     }
 
-    /// To be told once what was chosen has come true.
+    /// Stores an explanation, to be emitted when the promotion completes.
     public void explain(Explanation choice) {
         explained = choice;
     }
 
-    /// Nothing comes of it, so it is told at once. `occurrence` as in [EventDraft].
+    /// Emits the explanation of a refusal immediately. See [EventDraft] for `occurrence`.
     public void explainNow(Explanation refusal, String occurrence) {
         explained = refusal;
         tell(EventDraft.explained(refusal).occurring(occurrence));
@@ -148,6 +148,6 @@ public final class DecisionBuilder {
                 Optional.ofNullable(barrier));
     }
 
-    /// Why a view changes: the code, and the sentence.
+    /// The reason code and the text that explain a view change.
     public record Why(Reason reason, String explanation) {}
 }

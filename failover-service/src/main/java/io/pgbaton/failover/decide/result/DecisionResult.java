@@ -7,8 +7,8 @@ import io.pgbaton.failover.decide.state.MemoryUpdate;
 import java.util.List;
 import java.util.Optional;
 
-/// What to do next. The runner writes `decisions` and `events` in one transaction: all of it happens or none;
-/// `notes` are taken when it has. `barrier` asks for a marker that proves the named node's silence (rule F2).
+/// The output of one decision. `decisions` and `events` are written in one transaction, and `memoryUpdate` is
+/// applied after it commits. `barrier` requests a marker that proves that the given node is silent (rule F2).
 public record DecisionResult(
         List<Decision> decisions, List<ClusterEvent> events, MemoryUpdate notes, Optional<NodeId> barrier) {
 
@@ -17,7 +17,7 @@ public record DecisionResult(
         events = List.copyOf(events);
     }
 
-    /// Whether there is anything to write.
+    /// Whether there is nothing to write.
     public boolean isSilent() {
         return decisions.isEmpty() && events.isEmpty();
     }

@@ -15,8 +15,8 @@ import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// An event before it has a time and an id. `occurrence` tells apart two events of one kind about one node under
-/// one view version.
+/// An event that has no time or ID yet. `occurrence` distinguishes events of the same type for the same node and
+/// view version.
 public record EventDraft(
         EventKind kind,
         @Nullable NodeId node,
@@ -28,7 +28,7 @@ public record EventDraft(
         return new EventDraft(kind, null, null, "", new ClusterEvent.Outcome(true, kind.severity(), details, Map.of()));
     }
 
-    /// What is told at once. It names no request: that would answer it.
+    /// Creates the event for an explanation. It has no request ID, because that would complete the request.
     public static EventDraft explained(Explanation explanation) {
         Explanation.Decided decided = explanation.decided();
         NodeId former = decided.change().former();
@@ -80,8 +80,8 @@ public record EventDraft(
         return new EventDraft(kind, node, request, occurrence, next);
     }
 
-    /// The id follows from what happened, so that a decision taken again after a lost acknowledgement tells the
-    /// same event, not a second one.
+    /// Derives the ID from the event's content. A decision that is repeated after a lost acknowledgment therefore
+    /// produces the same event ID.
     ClusterEvent in(Situation situation) {
         String name = String.join(
                 "|",

@@ -5,7 +5,7 @@ import io.pgbaton.contracts.Reason;
 import io.pgbaton.contracts.decision.Phase;
 import org.jspecify.annotations.Nullable;
 
-/// What the operator who asked for a switchover is told.
+/// Emits the progress and failure events of a switchover request.
 public final class SwitchoverEvents {
 
     private SwitchoverEvents() {}
@@ -20,7 +20,7 @@ public final class SwitchoverEvents {
 
     public static void fail(DecisionBuilder draft, Phase.@Nullable Switchover switchover, Reason reason) {
         if (switchover != null) {
-            draft.tell(EventDraft.of(EventKind.REQUEST_FAILED, "the switchover failed: " + reason.meaning())
+            draft.tell(EventDraft.of(EventKind.REQUEST_FAILED, "Switchover failed: " + reason.meaning())
                     .failed()
                     .because(reason)
                     .answering(switchover.request()));

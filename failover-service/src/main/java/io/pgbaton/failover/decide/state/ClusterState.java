@@ -16,8 +16,8 @@ import io.pgbaton.failover.evidence.MonotonicTime;
 import io.pgbaton.failover.evidence.SecondAgent;
 import io.pgbaton.failover.evidence.StoredViews;
 
-/// Everything a decision about one cluster rests on: the view in force and what else the decision log says, what is
-/// known of the nodes, and what the service remembers.
+/// All inputs to a decision about one cluster: the current view, the lease history from the decision log, the
+/// nodes' reports and the service's memory.
 public record ClusterState(
         ClusterView view, LeaseHistory leaseHistory, ClusterEvidence evidence, ServiceMemory memory) {
 
@@ -45,7 +45,7 @@ public record ClusterState(
         };
     }
 
-    /// A heartbeat of the primary under its term names the version it goes by (rule M1).
+    /// A heartbeat from the primary includes the view version that it has adopted (rule M1).
     private ClusterState reported(Report report, MonotonicTime now) {
         if (report instanceof ViewOffer && view.version() > 0) {
             return this;
@@ -61,7 +61,7 @@ public record ClusterState(
         return new ClusterState(view, known, evidence.with(report, now), memory);
     }
 
-    /// Whether the agent that says so speaks for its node (rule D2).
+    /// Whether the sender is the registered agent of its node (rule D2).
     private boolean isInForce(Report report) {
         return switch (report) {
             case Heartbeat heartbeat ->
@@ -80,7 +80,7 @@ public record ClusterState(
         return new ClusterState(view, leaseHistory, evidence, next);
     }
 
-    /// Adds a view from before the service reopened the log, as a candidate for a restore (rule O6).
+    /// Adds a view from before the service reopened the decision log, as a candidate for a restore (rule O6).
     public ClusterState recalling(ClusterView earlier) {
         return new ClusterState(
                 view, leaseHistory, evidence.with(evidence.storedViews().recalling(earlier)), memory);
@@ -94,8 +94,8 @@ public record ClusterState(
         return new ClusterState(view, leaseHistory, evidence.barrierSent(silent, marker, now), memory);
     }
 
-    /// The first in log order wins (rule O4). A log whose beginning has expired starts with any version. Judged as the
-    /// agents judge it: what one of them ignores must be nothing to the service either.
+    /// The first view in log order wins (rule O4). If the start of the decision log has expired, any version can be
+    /// the first. The agents apply the same check, and the service must ignore whatever they ignore.
     private boolean isInForce(Decision.ViewChanged change) {
         boolean next = change.view().version() == change.basedOn() + 1
                 && change.view().cluster().equals(view.cluster())
@@ -103,7 +103,7 @@ public record ClusterState(
         return next && (view.version() == 0 || change.basedOn() == view.version());
     }
 
-    /// Who was not in force for a node, and is under `next`, has been heard.
+    /// Adopts the last report of each second agent that becomes the registered agent under `next`.
     private ClusterEvidence heardUnder(ClusterView next, MonotonicTime now) {
         ClusterEvidence known = evidence;
         for (ClusterView.Member member : next.members()) {

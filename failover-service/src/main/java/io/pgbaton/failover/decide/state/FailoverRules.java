@@ -2,9 +2,12 @@ package io.pgbaton.failover.decide.state;
 
 import java.time.Duration;
 
-/// The limits of every decision. `drift` is how far two monotonic clocks may run apart; a standby further behind
-/// than `maximumLag` bytes is not promoted by itself.
-/// `conduct` is what an operator wants beyond safety. `leaseGrace` is how long a majority can extend a lease (rule L8).
+/// The timeouts and limits that apply to every decision.
+///
+/// @param drift the maximum relative drift between two monotonic clocks
+/// @param maximumLag the lag in bytes above which a standby is not promoted automatically
+/// @param options the operator's preferences that do not affect safety
+/// @param leaseGrace how long a majority can extend a lease (rule L8)
 public record FailoverRules(
         Duration lease, double drift, Timeouts timeouts, long maximumLag, Conduct conduct, Duration leaseGrace) {
     /// Enough for a transaction to be committed and read.
@@ -13,8 +16,8 @@ public record FailoverRules(
     private static final Duration DEFAULT_GRACE = Duration.ofSeconds(30);
     private static final Duration LONGEST_GRACE = Duration.ofHours(1);
 
-    /// A second failover by itself within `minimumInterval` needs an acknowledgement, but for a primary that has
-    /// fallen silent when `whenPrimaryGone` says so.
+    /// A second automatic failover within `minimumInterval` requires an acknowledgment. If `whenPrimaryGone` is
+    /// true, that does not apply when the primary has gone silent.
     public record Conduct(
             Duration minimumInterval,
             boolean whenPrimaryGone,
@@ -26,7 +29,7 @@ public record FailoverRules(
 
         public Conduct {
             if (minimumInterval.isNegative()) {
-                throw new IllegalArgumentException("pgbaton.failover.minimum-failover-interval is negative");
+                throw new IllegalArgumentException("pgbaton.failover.minimum-failover-interval must not be negative");
             }
         }
 
@@ -43,19 +46,18 @@ public record FailoverRules(
         }
     }
 
-    /// What a switchover may cost unless it is forced: segments that wait to be archived (a clean stop waits for
-    /// them all), how old a transaction it may break off, and the bytes that have to be free where the new primary
-    /// writes.
+    /// The limits of a switchover that is not forced: the WAL segments waiting to be archived (a clean shutdown
+    /// waits for all of them), the age of the oldest transaction, and the free bytes for WAL on the new primary.
     public record Handover(long archiveReady, Duration oldestTransaction, long spareWalBytes) {
 
         public static final Handover DEFAULT = new Handover(128, Duration.ofSeconds(60), 256L << 20);
     }
 
-    /// What matters more when the end of a crashed primary's log cannot be fetched from its host (rule F5a).
+    /// What to do when the WAL tail of a crashed primary cannot be fetched from its host (rule F5a).
     public enum OnServerCrash {
-        /// To be writable soon: the standby is promoted without, and the loss is reported.
+        /// Favors availability: promote the standby without the WAL tail, and report the loss.
         PROMOTE,
-        /// To lose nothing: the old primary is started again and chosen.
+        /// Favors durability: restart the old primary and choose it again.
         RESTART
     }
 
@@ -82,7 +84,7 @@ public record FailoverRules(
             throw new IllegalArgumentException("pgbaton.failover.drift is " + drift + ": use 0 to 0.5");
         }
         if (maximumLag < 0) {
-            throw new IllegalArgumentException("pgbaton.failover.maximum-lag is negative");
+            throw new IllegalArgumentException("pgbaton.failover.maximum-lag must not be negative");
         }
         if (leaseGrace.isNegative() || leaseGrace.compareTo(LONGEST_GRACE) > 0) {
             throw new IllegalArgumentException(
@@ -90,7 +92,7 @@ public record FailoverRules(
         }
     }
 
-    /// How long a primary may be silent before its lease can be over (rule F1).
+    /// How long a primary must be silent before its lease can have expired (rule F1).
     public Duration silence() {
         return Duration.ofNanos((long) (lease.toNanos() * (1 + drift)));
     }
@@ -101,7 +103,7 @@ public record FailoverRules(
         return silence().minusMillis(Math.min(ELECTION_LEAD_MILLIS, lease.toMillis() / 15));
     }
 
-    /// Agents restart within this; a shorter silence of a standby is nothing to tell.
+    /// How long a standby can be silent before it is reported. An agent restart takes less time.
     public Duration standbySilence() {
         return lease.multipliedBy(2);
     }

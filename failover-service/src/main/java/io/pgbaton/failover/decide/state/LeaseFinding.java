@@ -9,27 +9,27 @@ import io.pgbaton.failover.evidence.Condition;
 import io.pgbaton.failover.evidence.NodeEvidence;
 import java.time.Duration;
 
-/// What the evidence says of the lease of the view's primary.
+/// The state of the primary's lease, as far as the evidence shows.
 public sealed interface LeaseFinding {
 
-    /// Maybe held: nothing proves that it is over.
+    /// The lease may still be held.
     record Running() implements LeaseFinding {}
 
-    /// Given back (rule L4).
+    /// The primary released the lease (rule L4).
     record Released() implements LeaseFinding {}
 
-    /// The primary never claimed this term before the election was opened, and held no older lease, or gave it up: it
-    /// has none, and can never begin one (rules L1c, F6).
+    /// The primary did not claim this term before the election opened, and holds no older lease. It can never
+    /// acquire one (rules L1c, F6).
     record NeverBegan() implements LeaseFinding {}
 
-    /// Silent for long enough, but perhaps only the reading was late (rule F2). `asking` tells whether a marker is
-    /// on its way.
+    /// The primary has been silent for long enough, but its heartbeats may only be delayed (rule F2).
+    /// `markerPending` is true if a marker has been sent and not yet read back.
     record Unproven(boolean asking) implements LeaseFinding {}
 
-    /// Silent and barred: run out (rules F1, F2).
+    /// The lease has expired, and a marker has proven the silence (rules F1, F2).
     record Lapsed() implements LeaseFinding {}
 
-    /// A marker unread for longer is lost: send another.
+    /// A marker that is not read back within this time is considered lost, and another is sent.
     Duration MARKER_PATIENCE = Duration.ofSeconds(1);
 
     /// Whether this alone allows another primary (rule F6).
@@ -40,8 +40,8 @@ public sealed interface LeaseFinding {
         };
     }
 
-    /// Whether nobody's grant can prolong it either. A lapse on the bus says nothing of the peer route: there it is
-    /// the promise of the chosen one that ends the lease (rules L2, M1).
+    /// Whether grants cannot extend the lease either. A lapse on Kafka does not end the peer route; only the
+    /// promise of the chosen node does (rules L2, M1).
     default boolean isOverForCertain() {
         return switch (this) {
             case Released _, NeverBegan _ -> true;
@@ -73,7 +73,7 @@ public sealed interface LeaseFinding {
         return new Unproven(isAsking(situation, primary));
     }
 
-    /// Only an open election makes it final: until then a claim may still come.
+    /// This is final only once an election is open. Until then a claim may still arrive.
     private static boolean neverBegan(Situation situation, NodeEvidence primary, boolean believed) {
         boolean closed = situation.view().phase() instanceof Phase.Freezing
                 || situation.view().phase() instanceof Phase.Halted;

@@ -18,15 +18,16 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// What the decision log says of the primary's right to write, beyond the view in force. It follows from the log
-/// alone, so that whoever reads the log to its end knows the same.
+/// What the decision log records about the primary's right to write, in addition to the current view. It is derived
+/// from the decision log alone, so every reader that reaches the end has the same history.
 ///
-/// `claimed`: the primary has claimed this term before any election was opened (rule L1c). `older` is the newest term
-/// before this one of which it may hold a lease (rule F10). `versions` are the memberships since the one that the
-/// primary last said it had adopted (rule M1), oldest first: it may ask the followers of any of them for its lease, and
-/// its commits may wait for the synchronous standbys of any of them. `inherited` are those that commits waited for
-/// before, under this primary or the ones before it: what they acknowledged need not be on this one's standbys yet.
-/// `position` is the furthest one that a primary has published in a claim (rule F5b).
+/// @param claimed whether the primary claimed this term before an election was opened (rule L1c)
+/// @param older the newest earlier term under which the primary may hold a lease (rule F10)
+/// @param versions the memberships since the one that the primary last reported as adopted (rule M1), oldest first.
+///   The primary may request grants from, and its commits may wait for, the standbys of any of them.
+/// @param inherited the earlier synchronous sets, of this or a previous primary. The commits that they acknowledged
+///   may not have reached the current standbys yet.
+/// @param position the furthest position that a primary has published in a claim (rule F5b)
 public record LeaseHistory(
         boolean claimed,
         Term older,
@@ -34,9 +35,9 @@ public record LeaseHistory(
         Inherited inherited,
         @Nullable PrimaryPosition position) {
 
-    /// The standbys of before, until the primary has adopted a version after `promoting`, the last one in which it was
-    /// to be promoted: it does so only when its own synchronous standbys have all that it has. While it has
-    /// none, those that confirmed last still count, be they the primary itself.
+    /// The earlier synchronous sets. They apply until the primary adopts a version after `promoting`, the last
+    /// version of its promotion. It does that only when its own synchronous standbys have all of its WAL. While it
+    /// has none, the last sets still apply, even if they contain only the primary itself.
     public record Inherited(long promoting, List<ClusterPolicy.Synchronous> synchronous) {
 
         static final Inherited NOTHING = new Inherited(0, List.of());
@@ -46,7 +47,7 @@ public record LeaseHistory(
         }
     }
 
-    /// Whom a primary asks for its grant: whoever answers at `url`, which was that installation of an agent.
+    /// A node from which the primary requests grants: the agent at `url`, which had this installation ID.
     public record Follower(NodeId node, @Nullable String installation, String url) {
 
         static Follower of(ClusterView.Member member) {
@@ -55,16 +56,16 @@ public record LeaseHistory(
                     member.node(), profile.installation(), profile.address().forPeers());
         }
 
-        /// Whether a promise of this one ends what `asked` may have granted (rule D2): it is the same one, or
-        /// stands where that one was asked.
+        /// Whether a promise from this agent ends a grant from `asked` (rule D2). It must be the same installation
+        /// or listen at the same address.
         boolean standsFor(Follower asked) {
             return node.equals(asked.node)
                     && (Objects.equals(installation, asked.installation) || url.equals(asked.url));
         }
     }
 
-    /// From `version` on, until the next one, these were electable, the primary not counted. They and the
-    /// `witnesses` could extend the lease by `graceMillis` (rule L8).
+    /// The electable standbys from `version` until the next version. Together with the `witnesses` they could
+    /// extend the lease by `graceMillis` (rule L8).
     public record Version(
             long version,
             Set<Follower> electable,
@@ -111,13 +112,13 @@ public record LeaseHistory(
         this(claimed, older, versions, Inherited.NOTHING, null);
     }
 
-    /// Whoever knows nothing must take it that everything was claimed.
+    /// Without a history, every term must be assumed to have been claimed.
     static final LeaseHistory UNKNOWN = new LeaseHistory(true, new Term(Long.MAX_VALUE), List.of());
 
     public LeaseHistory entered(ClusterView before, ClusterView next) {
         Version version = Version.of(next);
         if (before.version() == 0 && next.version() > 1) {
-            // the beginning of the log has expired
+            // the start of the decision log has expired
             return new LeaseHistory(true, UNKNOWN.older, List.of(version));
         }
         if (!before.primary().equals(next.primary())) {
@@ -134,8 +135,8 @@ public record LeaseHistory(
                         false, claimed ? before.term() : older, extended.versions, extended.inherited, position);
     }
 
-    /// Whoever promotes names the version that its command stands on, before anybody streams from it: also who was
-    /// primary before.
+    /// A node that is being promoted reports the version of its promote command before any standby streams from it.
+    /// This also applies to a former primary.
     private LeaseHistory unsettled(ClusterView next) {
         return next.phase() instanceof Phase.Promoting && !synchronous().isEmpty()
                 ? new LeaseHistory(claimed, older, versions, new Inherited(next.version(), synchronous()), position)
@@ -151,7 +152,8 @@ public record LeaseHistory(
         return new LeaseHistory(claimed, older, more, inherited, position);
     }
 
-    /// A claim that stands behind a freeze is void: its node reads the freeze before it, and begins nothing.
+    /// A claim that follows a freeze in the decision log is void. Its node reads the freeze first and starts no
+    /// lease.
     LeaseHistory claimed(Decision.Claim claim, ClusterView view) {
         boolean good = view.isPrimary(claim.node())
                 && view.term().equals(claim.term())
@@ -165,7 +167,7 @@ public record LeaseHistory(
         return new LeaseHistory(claimed || good, older, versions, inherited, furthest);
     }
 
-    /// The primary has said that it goes by `version` of the view.
+    /// Records that the primary has adopted `version` of the view.
     LeaseHistory adopted(long version) {
         int first = 0;
         while (first + 1 < versions.size() && versions.get(first + 1).version() <= version) {
@@ -177,7 +179,7 @@ public record LeaseHistory(
                 : new LeaseHistory(claimed, older, versions.subList(first, versions.size()), next, position);
     }
 
-    /// The version at `first` is adopted.
+    /// Returns the sets that still apply once the version at index `first` is adopted.
     private Inherited handedOn(int first) {
         boolean confirmed =
                 versions.isEmpty() || versions.get(first).synchronous().isPresent();
@@ -192,13 +194,13 @@ public record LeaseHistory(
                 .toList();
     }
 
-    /// Nothing was claimed, and nothing older was held or it was given up up to `fenced`: no lease exists.
+    /// Whether no lease exists: the term was not claimed, and any older lease was released up to the term `fenced`.
     public boolean neverBegan(Term fenced) {
         return !claimed && fenced.isAtLeast(older);
     }
 
-    /// Whether the primary cannot have held a lease by its peers without the grant of this member, whose agent is
-    /// the one in force now. A version without electable followers has no peer route at all (rule L2).
+    /// Whether the primary needed the grant of this member's current agent to hold a lease through its peers. A
+    /// version without electable standbys has no peer route (rule L2).
     public boolean neededGrantOf(ClusterView.Member member) {
         Follower now = Follower.of(member);
         return versions.stream()
@@ -206,13 +208,13 @@ public record LeaseHistory(
                         || version.electable().stream().anyMatch(now::standsFor));
     }
 
-    /// Whether the primary had nobody to ask: only the bus could prolong its lease.
+    /// Whether the primary had no electable standby, so that only Kafka could renew its lease.
     public boolean isBusOnly() {
         return versions.stream().allMatch(version -> version.electable().isEmpty());
     }
 
-    /// How long a majority can still extend the lease after its last full renewal, now that `promised` grant nothing
-    /// (rule L8). Zero when they deny the primary a majority in every version that it may have adopted.
+    /// How long a majority can still extend the lease after its last full renewal, given that `promised` grant
+    /// nothing (rule L8). Zero when they deny the primary a majority in every version that it may have adopted.
     public Duration graceWithout(List<ClusterView.Member> promised) {
         List<Follower> followers = promised.stream().map(Follower::of).toList();
         return Duration.ofMillis(versions.stream()
@@ -222,7 +224,7 @@ public record LeaseHistory(
                 .orElse(0));
     }
 
-    /// Whether commits may wait for anybody now.
+    /// Whether commits may currently wait for any standby.
     boolean isWaitedFor() {
         return versions.stream().anyMatch(version -> version.synchronous().isPresent());
     }

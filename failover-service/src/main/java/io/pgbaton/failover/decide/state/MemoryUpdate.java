@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// What to remember once a decision's result is stored.
+/// The changes to apply to [ServiceMemory] once a decision is stored.
 public record MemoryUpdate(
         Map<Milestone, MonotonicTime> made,
         Set<Milestone> cleared,

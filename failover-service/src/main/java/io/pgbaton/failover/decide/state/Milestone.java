@@ -3,12 +3,12 @@ package io.pgbaton.failover.decide.state;
 import io.pgbaton.contracts.id.NodeId;
 import org.jspecify.annotations.Nullable;
 
-/// Names a moment worth remembering about a cluster or, when `node` is set, about one of its nodes.
+/// Identifies a point in time that the service remembers for a cluster or, if `node` is set, for one of its nodes.
 public record Milestone(Kind kind, @Nullable NodeId node) {
 
     public enum Kind {
-        /// The latest possible start of an outage: the primary's last heartbeat before the election was read, or
-        /// the poolers were asked to hold their clients.
+        /// The latest possible start of an outage: when the primary's last heartbeat before the election was read,
+        /// or when the poolers were asked to pause.
         SUSPECTED(true),
         /// This instance started the current switchover.
         SWITCHOVER_STARTED(true),
@@ -19,7 +19,7 @@ public record Milestone(Kind kind, @Nullable NodeId node) {
         /// The first standby's promise was read.
         ANSWERED(true),
         DECIDED(true),
-        /// A standby was told to be down.
+        /// A standby was reported as down.
         DOWN(true),
         MISMATCHED(true),
         DUPLICATED(true),
@@ -36,7 +36,7 @@ public record Milestone(Kind kind, @Nullable NodeId node) {
         UNREACHABLE_TOLD(false),
         REFUSAL_TOLD(false),
         TIMEOUT_TOLD(false),
-        /// The view in force was written once more.
+        /// The current view was rewritten.
         VIEW_KEPT(false),
         /// A promise ended the primary's peer route; its grace period is counted from here.
         PEER_ROUTE_ENDED(false),
@@ -58,7 +58,7 @@ public record Milestone(Kind kind, @Nullable NodeId node) {
         return new Milestone(kind, node);
     }
 
-    /// Whether it outlives the phase in which it was made.
+    /// Whether the milestone is kept when the phase changes.
     boolean isLasting() {
         return kind.lasting;
     }

@@ -10,9 +10,10 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// What the service remembers of its own doings. Nothing that safety needs: a restart forgets it, and only repeats
-/// itself.
-/// `explained` is why the last choice fell as it did, told once the chosen one is primary.
+/// The service's in-memory record of its own actions. Safety does not depend on it: after a restart, the service
+/// only repeats some commands and events.
+///
+/// `explained` is the explanation of the last choice, which is emitted once the chosen node is primary.
 public record ServiceMemory(
         MonotonicTime phaseSince,
         Map<Milestone, MonotonicTime> marks,
@@ -20,7 +21,7 @@ public record ServiceMemory(
         List<PendingRequest> pendingRequests,
         @Nullable Explanation explained) {
 
-    /// A request that waits for its answer.
+    /// A request that has not been accepted or refused yet.
     public record PendingRequest(Request request, MonotonicTime since) {}
 
     public ServiceMemory {

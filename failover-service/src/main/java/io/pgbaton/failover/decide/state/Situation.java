@@ -20,10 +20,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// One cluster at one moment under the rules: what every question of a decision is asked of.
+/// A cluster's state together with the rules and the current time. The decision logic queries it.
 public record Situation(ClusterState state, FailoverRules rules, DecisionTime now) {
 
-    /// No agent binds itself this far ahead; a number beyond is nonsense and must not burn the terms.
+    /// No agent promises a term this far ahead. A larger number is invalid and must not exhaust the terms.
     private static final long TERMS_AHEAD = 1_000_000;
 
     public ClusterView view() {
@@ -46,7 +46,7 @@ public record Situation(ClusterState state, FailoverRules rules, DecisionTime no
         return evidence().of(node);
     }
 
-    /// The view's primary; every phase but the first has one.
+    /// The view's primary. Every phase except `Unregistered` has one.
     public NodeId primary() {
         return view().primary().orElseThrow();
     }
@@ -55,14 +55,14 @@ public record Situation(ClusterState state, FailoverRules rules, DecisionTime no
         return LeaseFinding.of(this, primary(), view().term());
     }
 
-    /// Whether it is a member that has a server; a witness has none.
+    /// Whether `node` is a member with a PostgreSQL server, as opposed to a witness.
     public boolean isServer(NodeId node) {
         return view().member(node)
                 .filter(member -> member.profile().kind() == NodeProfile.Kind.SERVER)
                 .isPresent();
     }
 
-    /// Whom this standby is to stream from.
+    /// Returns the node from which this standby should stream.
     public NodeId upstreamOf(NodeId node) {
         return view().member(node)
                 .map(ClusterView.Member::upstream)
@@ -96,9 +96,9 @@ public record Situation(ClusterState state, FailoverRules rules, DecisionTime no
                 && evidence().silence(node, moment()).compareTo(rules.silence()) < 0;
     }
 
-    /// Whether this standby has been silent for too long, or has not streamed for `atLeast`. Only the time up to the
-    /// primary's last answer counts: standbys lose a primary at once that is gone or hangs, while a long lease or a
-    /// long `hang_timeout` has yet to run out (rule M2).
+    /// Whether this standby has been silent for too long, or has not streamed for `atLeast`. Only the time up to
+    /// the primary's last response is counted. Standbys lose a failed or hung primary immediately, before a long
+    /// lease or `hang_timeout` expires (rule M2).
     public boolean hasLeftPrimary(NodeId node, Duration atLeast) {
         return of(primary())
                 .heard()
@@ -115,7 +115,7 @@ public record Situation(ClusterState state, FailoverRules rules, DecisionTime no
         return state.memory().when(mark).isPresent();
     }
 
-    /// Whether something that may be repeated is due again.
+    /// Whether `mark` is unset or at least `every` old.
     public boolean isDue(Milestone mark, Duration every) {
         return state.memory()
                 .when(mark)
@@ -123,15 +123,15 @@ public record Situation(ClusterState state, FailoverRules rules, DecisionTime no
                 .orElse(true);
     }
 
-    /// A term above every one that anybody has bound itself to: an agent refuses what it promised away (rule S2).
+    /// Returns a term above every promised term, because an agent refuses terms below its promise (rule S2).
     public Term nextTerm() {
         Term promised = evidence().highestPromise();
         boolean sane = promised.value() < view().term().value() + TERMS_AHEAD;
         return (sane ? Term.highest(view().term(), promised) : view().term()).next();
     }
 
-    /// Electable, or one of those that commits waited for, which counts also when it missed an election: it
-    /// has followed who was primary last.
+    /// Whether the member is electable, or is a synchronous standby that has followed the last primary. The latter
+    /// can vote even if it missed an election.
     public boolean mayVote(ClusterView.Member member) {
         boolean confirms = confirming().stream().anyMatch(set -> set.has(member.node()));
         return member.electable()
@@ -142,14 +142,14 @@ public record Situation(ClusterState state, FailoverRules rules, DecisionTime no
                                 .isPresent());
     }
 
-    /// A former primary, or a node that was away, lacks what the last primary wrote.
+    /// A former primary, or a node that was unavailable, lacks the writes of the last primary.
     public boolean hasFollowedTheLast(Heartbeat heartbeat) {
         Term last = view().reign().held().map(ClusterView.Held::term).orElse(Term.NONE);
         return heartbeat.standing().term().isAtLeast(last);
     }
 
-    /// The sets of standbys that acknowledged commits are sure to be on (rule F5). Switched off, and heeded by the
-    /// primary, it protects nothing any more.
+    /// The sets of standbys that are guaranteed to have the acknowledged commits (rule F5). Empty once synchronous
+    /// mode is off and the primary has adopted that change.
     public List<ClusterPolicy.Synchronous> confirming() {
         boolean off = rules.conduct().synchronous().of(view().cluster()).mode() == SynchronousRules.Mode.OFF;
         return off && !state.leaseHistory().isWaitedFor()

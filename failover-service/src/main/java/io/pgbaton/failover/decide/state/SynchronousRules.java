@@ -3,7 +3,7 @@ package io.pgbaton.failover.decide.state;
 import io.pgbaton.contracts.id.ClusterId;
 import java.util.Map;
 
-/// How synchronous replication is kept: the rule of every cluster, but for those that have their own.
+/// The synchronous replication settings: a default rule and per-cluster overrides.
 public record SynchronousRules(Rule everywhere, Map<ClusterId, Rule> own) {
 
     public static final SynchronousRules OFF = new SynchronousRules(new Rule(Mode.OFF, 1), Map.of());
@@ -11,13 +11,13 @@ public record SynchronousRules(Rule everywhere, Map<ClusterId, Rule> own) {
     public enum Mode {
         /// Not managed.
         OFF,
-        /// Commits wait while there is a standby to wait for.
+        /// Commits wait as long as a standby is available.
         ON,
-        /// Commits wait, also for a standby that is not there.
+        /// Commits wait even if no standby is available.
         STRICT
     }
 
-    /// `standbys` is how many have to confirm a commit.
+    /// `standbys` is the number of standbys that must confirm a commit.
     public record Rule(Mode mode, int standbys) {
         public Rule {
             if (standbys < 1) {

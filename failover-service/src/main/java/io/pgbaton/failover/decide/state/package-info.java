@@ -1,5 +1,5 @@
-/// What a decision rests on: the view in force, what is known of the nodes and of the lease, what the service
-/// remembers, and the rules.
+/// The inputs and outputs of a decision. The inputs are the current view, the nodes' reports, the state and terms
+/// of the lease, the service's memory and the rules. The outputs are a view, commands, events and a memory update.
 @NullMarked
 package io.pgbaton.failover.decide.state;
 
