@@ -61,7 +61,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// One running agent: its parts put together, its threads.
+/// A running agent. Wires the components together and owns their threads.
 final class Agent implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Agent.class);
@@ -91,7 +91,7 @@ final class Agent implements AutoCloseable {
     private final AgentHttp http;
     private volatile boolean started;
 
-    /// `state` is held, and let go when this is closed.
+    /// Takes ownership of `state`, which must be locked. [#close] releases it.
     Agent(PreparedAgent prepared, StateDirectory state, Clock clock) {
         this.config = prepared.config();
         this.state = state;
@@ -155,10 +155,10 @@ final class Agent implements AutoCloseable {
         cluster.events()
                 .announce(
                         EventKind.AGENT_START,
-                        Events.Said.well("agent of node " + config.node().name()));
+                        Events.Said.well("Agent of node " + config.node().name() + " started"));
         config.dangers()
                 .forEach(danger -> cluster.events().announce(EventKind.CONFIG_INSECURE, Events.Said.well(danger)));
-        // V2: a lease that goes on is about to end, so its renewal comes first, and most else after it
+        // A resumed lease is about to expire, so renew it before starting most other work (rule V2).
         LeaseAfterRestart restart = leases.restart();
         bus.startReports();
         boolean renews = restart instanceof LeaseAfterRestart.GoesOn && observer.glance();
@@ -195,8 +195,8 @@ final class Agent implements AutoCloseable {
         started = true;
     }
 
-    /// What stands between the lock and the first renewal, for an agent that is thrown away afterwards: nothing is
-    /// sent, and no server is asked.
+    /// Runs the code between taking the lock and the first lease renewal, on an agent that is then discarded. Sends
+    /// nothing and does not query the server.
     void rehearseStart() {
         leases.restart();
         observer.glance();
@@ -212,16 +212,16 @@ final class Agent implements AutoCloseable {
         Pause.until(() -> bus.numbers().acknowledged() > 0, timeout, 5);
     }
 
-    /// What only an election brings is done once for nobody, when the start is over.
+    /// Warms up the code that only an election uses, after startup has finished.
     private void rehearse() {
         Pause.millis(REHEARSE_AFTER.toMillis());
         FailoverWarmUp.play(config.timing().leaseRules());
         config.bus().kafka().records().ifPresent(SignedRecords::rehearse);
         grants.rehearse();
         WalTailFetch.rehearse(peers);
-        // what the start has left behind goes back to the host: no other collection comes for hours
+        // Return startup garbage to the host. The next collection may be hours away.
         System.gc();
-        // a training run of pgbaton-aot ends at this line
+        // pgbaton-aot stops a training run when it sees this log line.
         LOG.debug("the start is over");
     }
 
@@ -239,9 +239,11 @@ final class Agent implements AutoCloseable {
                 slots.archiveReady());
     }
 
-    /// The server is left as it is: an agent that stops stops no primary (V2). The next one may wait for the state
-    /// directory while the lease runs: it gets it as soon as nothing here can act any more, before the last
-    /// events are out. What does not end in time ends with the process, and the lock goes with that.
+    /// Stops the agent and leaves the server running, even if it is a primary (rule V2).
+    ///
+    /// The next agent may be waiting for the state directory while the lease runs. The lock is therefore released
+    /// as soon as no thread can change anything, before the last events are sent. If a thread does not stop in
+    /// time, the lock is released when the process exits.
     @Override
     public void close() {
         threads.interrupt();
@@ -249,7 +251,7 @@ final class Agent implements AutoCloseable {
         cluster.events()
                 .announce(
                         EventKind.AGENT_SHUTDOWN,
-                        Events.Said.well("agent of node " + config.node().name()));
+                        Events.Said.well("Agent of node " + config.node().name() + " stopped"));
         if (started && threads.actNoMore() && AgentThreads.haveEnded(bus.endRenewing(LAST_REPORT))) {
             letGo();
         }
@@ -261,7 +263,7 @@ final class Agent implements AutoCloseable {
         try {
             state.close();
         } catch (IOException e) {
-            // the lock goes with the process
+            // The lock is released when the process exits.
         }
     }
 

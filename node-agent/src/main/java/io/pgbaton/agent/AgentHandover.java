@@ -22,15 +22,16 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// An agent that takes over from the one that runs (rule D2). It makes everything ready that can be, says so, and waits
-/// for the lock of the state directory: that is free when the other one was told to go, and also when it died. Until
-/// then it changes nothing.
+/// Takes over from the running agent (rule D2). The new agent prepares everything it can, signals that it is ready,
+/// and waits for the lock on the state directory. The lock becomes free when the old agent stops or dies. Until
+/// then, the new agent changes nothing.
 ///
-/// The file with its pid tells the guard how far it is: `agent.next`, then `agent.ready`, then `agent.pid`.
+/// The name of its pid file shows the guard its progress: `agent.next`, then `agent.ready`, then `agent.pid`.
 final class AgentHandover {
 
     private static final Logger LOG = LoggerFactory.getLogger(AgentHandover.class);
-    /// First for Kafka, then for the lock: less than the guard has, so that this one can say what is missing.
+    /// Applies first to connecting to Kafka, then to the lock. Shorter than the guard's timeout, so that the agent
+    /// can report the cause.
     private static final Duration PATIENCE = Duration.ofSeconds(40);
 
     private static final long STEP_MILLIS = 5;
@@ -56,12 +57,12 @@ final class AgentHandover {
         if (!renamed("agent.ready", "agent.pid")) {
             renamed("agent.next", "agent.pid");
         }
-        LOG.info("takes over");
+        LOG.info("Took over from the previous agent");
         return held;
     }
 
-    /// Starts an agent for nobody, with a copy of what this one will find. Where nothing was loaded before, a busy host
-    /// takes longer for a start than a lease lasts.
+    /// Starts a throwaway agent on a copy of the state files. With no classes loaded, startup on a busy host takes
+    /// longer than a lease.
     private void rehearse() {
         try {
             Path folder = Files.createTempDirectory("pgbaton-agent");
@@ -72,14 +73,14 @@ final class AgentHandover {
                     }
                 }
                 PreparedAgent apart = prepared.apart(folder);
-                try (StateDirectory nobodys = StateDirectory.hold(folder, "a rehearsal")) {
+                try (StateDirectory nobodys = StateDirectory.hold(folder, "a warm-up run")) {
                     new Agent(apart, nobodys, Clock.systemUTC()).rehearseStart();
                 }
             } finally {
                 delete(folder);
             }
         } catch (IOException | ConfigProblem | StateProblem e) {
-            LOG.info("the start could not be rehearsed: {}", e.toString());
+            LOG.info("Failed to warm up before the takeover: {}", e.toString());
         }
     }
 
@@ -92,7 +93,8 @@ final class AgentHandover {
         Files.delete(folder);
     }
 
-    /// Another program on a port that only the new configuration names would be found when the old agent is gone.
+    /// Checks newly configured ports up front. Otherwise a conflict would only show after the old agent has
+    /// stopped.
     private void requirePorts() {
         List<String> held = StateDirectory.portsOfHolder(state);
         if (!held.isEmpty()) {
@@ -109,29 +111,30 @@ final class AgentHandover {
         try (ServerSocket probe = new ServerSocket()) {
             probe.bind(new InetSocketAddress(place.host(), place.port()));
         } catch (IOException e) {
-            throw new ConfigProblem(setting + " '" + place + "': " + e.getMessage());
+            throw new ConfigProblem("cannot listen on " + setting + " '" + place + "': " + e.getMessage());
         }
     }
 
-    /// Asked while the other one holds the node. It is told to go only for one that can renew its lease.
+    /// Polled while the old agent holds the lock. The old agent is stopped only when this one is able to renew the
+    /// lease.
     private boolean waits() {
         if (ready) {
             Pause.millis(STEP_MILLIS);
         } else if (prepared.outgoing().prepare(Topic.HEARTBEATS)) {
             ready = true;
             end = System.nanoTime() + PATIENCE.toNanos();
-            LOG.info("ready to take over from the agent that runs");
+            LOG.info("Ready to take over from the running agent");
             renamed("agent.next", "agent.ready");
             prepared.guard().ifPresent(Guard::wake);
         }
         if (!ready && System.nanoTime() - end >= 0) {
             throw new StateProblem(
-                    "Kafka at " + prepared.config().bus().kafka().bootstrapServers() + " does not answer");
+                    "cannot reach Kafka at " + prepared.config().bus().kafka().bootstrapServers() + ": check the bus setting and the network");
         }
         return System.nanoTime() - end < 0;
     }
 
-    /// False for one that was not started by a guard, or that the guard has renamed.
+    /// Returns false if no guard started this agent, or if the guard has already renamed the file.
     private boolean renamed(String from, String to) {
         try {
             Files.move(

@@ -6,7 +6,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/// An agent's threads: those after whose end it changes nothing any more, and the others.
+/// The agent's threads, divided into workers, which change state, and observers, which do not.
 final class AgentThreads {
 
     private static final Duration LAST_ACT = Duration.ofMillis(500);
@@ -14,12 +14,12 @@ final class AgentThreads {
     private final List<Thread> acting = new CopyOnWriteArrayList<>();
     private final List<Thread> looking = new CopyOnWriteArrayList<>();
 
-    /// What acts on the server, writes into the state directory, or renews the lease.
+    /// Starts a thread that controls the server, writes to the state directory or renews the lease.
     void act(String name, Runnable work) {
         acting.add(started(name, work));
     }
 
-    /// What only looks, and may wait long for the server.
+    /// Starts a read-only thread, which may block on the server for a long time.
     void look(String name, Runnable work) {
         looking.add(started(name, work));
     }
@@ -33,7 +33,7 @@ final class AgentThreads {
         looking.forEach(Thread::interrupt);
     }
 
-    /// After [#interrupt].
+    /// Waits for the workers after [#interrupt], and returns whether all of them stopped in time.
     boolean actNoMore() {
         return haveEnded(acting);
     }

@@ -10,7 +10,7 @@ import io.pgbaton.contracts.decision.Decision;
 import io.pgbaton.contracts.id.Term;
 import java.util.Optional;
 
-/// Takes each decision that is read from the log to where it counts: the log's state, the lease, and who waits for it.
+/// Applies each record of the decision log to the local log state and the lease, and wakes up waiting threads.
 final class DecisionListener implements DecisionReader.Reading {
 
     private final DecisionLogState decisions;
@@ -30,7 +30,7 @@ final class DecisionListener implements DecisionReader.Reading {
     public void read(Decision decision) {
         if (decision instanceof Decision.Claim claim
                 && claim.node().equals(decisions.log().me())) {
-            // L1c: judged where it stands in the log
+            // A claim is evaluated at its position in the decision log (rule L1c).
             boolean good = decisions.log().upholds(claim);
             leases.change((lease, now) -> lease.claimRead(claim.nonce(), good, now));
         }

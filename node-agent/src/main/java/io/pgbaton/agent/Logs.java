@@ -15,7 +15,7 @@ import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 import java.util.logging.StreamHandler;
 
-/// One line a message: time, level, text. To standard error, or to `log_file`.
+/// Configures logging: one line per message with time, level and text, written to standard error or `log_file`.
 final class Logs {
 
     private static final Logger KAFKA = Logger.getLogger("org.apache.kafka");
@@ -35,7 +35,7 @@ final class Logs {
         handler.setLevel(Level.ALL);
         root.addHandler(handler);
         root.setLevel(level(logging.level()));
-        // what the libraries have to say of a bus, a server or a client that is away is said by us, in one line
+        // The agent reports an unavailable broker, server or client itself, in one line, so silence the libraries.
         boolean debug = logging.level().equals("DEBUG");
         KAFKA.setLevel(debug ? Level.INFO : Level.OFF);
         DRIVER.setLevel(debug ? Level.INFO : Level.OFF);
@@ -43,7 +43,7 @@ final class Logs {
         NETTY.setLevel(debug ? Level.INFO : Level.OFF);
     }
 
-    /// For who says by himself what is wrong with Kafka.
+    /// Disables the Kafka client's logging, for callers that report Kafka errors themselves.
     static void silenceKafka() {
         KAFKA.setLevel(Level.OFF);
     }
@@ -54,7 +54,7 @@ final class Logs {
                     ? new Flushing(new FileOutputStream(logging.file().get().toFile(), true))
                     : new Flushing(System.err);
         } catch (IOException e) {
-            throw new ConfigProblem("log_file '" + logging.file().orElseThrow() + "': " + e.getMessage());
+            throw new ConfigProblem("cannot open log_file '" + logging.file().orElseThrow() + "': " + e.getMessage());
         }
     }
 
@@ -67,8 +67,8 @@ final class Logs {
         };
     }
 
-    /// The agent that takes over writes into the same file while the one before still does: a `FileHandler` would take
-    /// another one.
+    /// During a handover two agents write to the same file. A `FileHandler` would switch to a different file
+    /// instead.
     private static final class Flushing extends StreamHandler {
         Flushing(OutputStream stream) {
             super(stream, new OneLine());

@@ -24,17 +24,17 @@ import org.apache.kafka.common.acl.AclOperation;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// `pgbaton-agent -f FILE`.
+/// The entry point of `pgbaton-agent -f FILE`.
 public final class Main {
 
     private static final String USAGE = """
-            pgbaton-agent -f FILE    the agent beside one PostgreSQL server; runs until it is stopped
-                --check-config       read FILE, try whether Kafka lets this agent in, say what is wrong, and end
-                --check-start        say whether another manager is in the way of a first start, and end
-                --take-over          for the guard: make ready, and wait for the agent that runs to go
-                --survey             FILE is a repmgr.conf: say as JSON what `pgbaton adopt` would find, and end
-                --version            print the version
-                --help               print this
+            pgbaton-agent -f FILE    Run the agent for one PostgreSQL server until it is stopped
+                --check-config       Validate FILE and the agent's access to Kafka, then exit
+                --check-start        Check that repmgrd is not running before the first start, then exit
+                --take-over          Prepare, then wait for the running agent to stop (used by the guard)
+                --survey             Read FILE as a repmgr.conf, print the facts for `pgbaton adopt` as JSON, then exit
+                --version            Print the version
+                --help               Print this help
             """;
 
     private static final String TAKE_OVER = "--take-over";
@@ -77,11 +77,11 @@ public final class Main {
         if (arguments.contains("--check-config")) {
             loaded.warnings().forEach(warning -> System.err.println("warning: " + warning));
             checkBus(loaded.config().bus().kafka());
-            System.out.println(file + " is usable");
+            System.out.println(file + " is valid");
             return 0;
         }
         if (System.getProperty("user.name", "").equals("root")) {
-            throw new ConfigProblem("cannot run as root, since PostgreSQL cannot: run it as the user that owns "
+            throw new ConfigProblem("cannot run as root, because PostgreSQL cannot: run the agent as the user that owns "
                     + loaded.config().server().dataDirectory());
         }
         Logs.configure(loaded.config().local().logging());
@@ -94,7 +94,7 @@ public final class Main {
         return untilStopped(loaded.config(), arguments.contains(TAKE_OVER), log);
     }
 
-    /// The rights that docs/kafka.md gives it.
+    /// Returns the ACLs that `docs/installation/kafka.md` grants to an agent.
     private static Map<String, Set<AclOperation>> needed() {
         Set<AclOperation> write = Set.of(AclOperation.WRITE);
         return Map.of(
@@ -104,7 +104,8 @@ public final class Main {
                 Topic.REQUESTS.topicName(), write);
     }
 
-    /// A broker on this host that asks for nothing may come later; any other may refuse this agent.
+    /// Skips the check for a local broker without authentication, which may be started later. Any other broker
+    /// might reject this agent.
     private static void checkBus(BusAddress kafka) {
         if (kafka.isLoopback()
                 && kafka.security().equals(BusSecurity.NONE)
@@ -144,7 +145,7 @@ public final class Main {
             });
         }
         log.info(
-                "agent {} of node {} ({}) in cluster {}",
+                "Started agent {} for node {} ({}) in cluster {}",
                 version(),
                 config.node().id(),
                 config.node().name(),

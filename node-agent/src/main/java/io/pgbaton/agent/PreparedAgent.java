@@ -11,7 +11,8 @@ import io.pgbaton.agent.postgres.process.PostgresPrograms;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/// What an agent has before it holds its node: nothing here writes anything, or touches the server.
+/// What an agent sets up before it locks the state directory. Creating it writes nothing and does not touch the
+/// server.
 record PreparedAgent(
         AgentConfig config,
         DataDirectory directory,
@@ -23,7 +24,7 @@ record PreparedAgent(
         DataDirectory directory = new DataDirectory(config.server().dataDirectory());
         if (!directory.isEmpty() && !directory.hasServer() && !Copier.isHalfCopy(directory)) {
             throw new ConfigProblem("data_directory '" + directory.path()
-                    + "' is neither empty nor a PostgreSQL data directory (no PG_VERSION in it)");
+                    + "' is neither empty nor a PostgreSQL data directory (PG_VERSION is missing)");
         }
         PostgresPrograms programs = LocalPostgres.programs(config);
         Optional<Guard> guard = config.local().guarded()
@@ -32,7 +33,7 @@ record PreparedAgent(
         return new PreparedAgent(config, directory, programs, guard, AgentProducer.of(config));
     }
 
-    /// The same for an agent that nobody hears of, whose state is kept in `folder`.
+    /// Returns a copy for a throwaway agent that publishes nothing and keeps its state in `stateDirectory`.
     PreparedAgent apart(Path folder) {
         return new PreparedAgent(config.apart(folder), directory, programs, Optional.empty(), outgoing);
     }

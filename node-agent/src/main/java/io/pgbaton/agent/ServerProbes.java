@@ -18,8 +18,8 @@ import io.pgbaton.agent.trouble.StateDirectoryCheck;
 import io.pgbaton.agent.trouble.StorageCheck;
 import io.pgbaton.agent.trouble.TroubleDetector;
 
-/// What looks at the server beside this agent, each in a thread of its own: a server that hangs keeps one of them
-/// waiting and no other.
+/// The probes of the local server. Each has its own thread, so that a probe blocked on a hung server does not delay
+/// the others.
 final class ServerProbes {
 
     private final ServerContext server;
@@ -67,7 +67,7 @@ final class ServerProbes {
                         server.config().timing().hang(),
                         wakeUp::signal));
         threads.look("write probe", writes);
-        threads.look("front door", conninfo);
+        threads.look("conninfo probe", conninfo);
         server.config()
                 .local()
                 .credentials()

@@ -9,30 +9,31 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 
-/// The agent in a training run of `pgbaton-aot`: it also loads every class that an agent with a server and with Kafka
-/// was seen to load, since neither is there to train with. What the ahead-of-time cache lacks costs a restarted agent
-/// time it takes from its lease (V2), and an election time that clients wait.
+/// Runs the agent for a `pgbaton-aot` training run. Training has no server and no Kafka, so this also loads every
+/// class that a real agent is known to load. A class missing from the ahead-of-time cache costs a restarted agent
+/// part of its lease (rule V2) and makes an election slower.
 public final class Training {
 
     private Training() {}
 
-    /// `LIST -f FILE`: the names of the classes, one a line; then the agent's own arguments.
+    /// Takes `LIST -f FILE`: a file with one class name per line, followed by the agent's arguments.
     public static void main(String[] arguments) throws IOException {
         List<String> names = Files.readAllLines(Path.of(arguments[0]));
-        // last: in the order of their names some come out wrong (Kafka's Time.SYSTEM is null), and no client starts
+        // Load them last. In alphabetical order some classes initialize incorrectly (Kafka's Time.SYSTEM is null),
+        // and then no client can start.
         Runtime.getRuntime().addShutdownHook(new Thread(() -> load(names), "training"));
         FailoverWarmUp.play(LeaseRules.of(Duration.ofSeconds(3), Duration.ofMillis(500)));
         Main.main(Arrays.copyOfRange(arguments, 1, arguments.length));
     }
 
-    /// The libraries' classes are initialized, too: Kafka's list of errors alone makes 130 lambdas. A name that is
-    /// gone since the list was made is only slower.
+    /// Loads the classes and initializes those of libraries: Kafka's error list alone creates 130 lambdas. An
+    /// outdated name only costs speed.
     private static void load(List<String> names) {
         for (String name : names) {
             try {
                 Class.forName(name, name.startsWith("org."), Training.class.getClassLoader());
             } catch (ClassNotFoundException | LinkageError e) {
-                // of another release of a library, or of Java
+                // The class belongs to another release of a library or of Java.
             }
         }
     }

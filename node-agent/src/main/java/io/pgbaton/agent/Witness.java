@@ -45,8 +45,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// An agent without a server: it reads the decision log, looks at the primary's agent and says what it saw. It
-/// votes on the primary's lease (rule L8), and can never be promoted.
+/// An agent without a server. It reads the decision log, watches the primary's agent and reports whether it is
+/// reachable. It votes on the primary's lease (rule L8) and can never be promoted.
 final class Witness implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Witness.class);
@@ -109,7 +109,7 @@ final class Witness implements AutoCloseable {
         bus.events()
                 .announce(
                         EventKind.AGENT_START,
-                        Events.Said.well("agent of witness " + config.node().name()));
+                        Events.Said.well("Agent of witness " + config.node().name() + " started"));
         bus.startReports();
         bus.startOthers();
         http.start();
@@ -158,8 +158,8 @@ final class Witness implements AutoCloseable {
                 : new WitnessStep.Idle();
     }
 
-    /// False while the last grant still runs (rule F3). The position is sent first, so that the failover service has it
-    /// when it counts the promise.
+    /// Returns false while the last grant is still valid (rule F3). The position is sent first, so that the
+    /// failover service has it when it counts the promise.
     private boolean answer(Decision.Freeze election) {
         if (leases.reply(election, null) instanceof FreezeReply.Alive) {
             return false;
@@ -207,12 +207,12 @@ final class Witness implements AutoCloseable {
         bus.events()
                 .announce(
                         EventKind.AGENT_SHUTDOWN,
-                        Events.Said.well("agent of witness " + config.node().name()));
+                        Events.Said.well("Agent of witness " + config.node().name() + " stopped"));
         bus.close();
         try {
             state.close();
         } catch (IOException e) {
-            // the lock goes with the process
+            // The lock is released when the process exits.
         }
     }
 
@@ -227,7 +227,7 @@ final class Witness implements AutoCloseable {
             return false;
         }
 
-        /// It has promised nothing that a view would have to explain.
+        /// A witness makes no promise that would require a view.
         @Override
         public boolean lacksView() {
             return false;

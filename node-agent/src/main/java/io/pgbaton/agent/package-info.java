@@ -1,4 +1,4 @@
-/// One agent beside each PostgreSQL server. Start reading at [io.pgbaton.agent.moves.Reconciler].
+/// The agent that runs on the host of each PostgreSQL server. Start reading at [io.pgbaton.agent.moves.Reconciler].
 @NullMarked
 package io.pgbaton.agent;
 

@@ -6,8 +6,8 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// Spaces out a move that keeps failing: half a second, then twice as long each time, at most half a minute. A
-/// new view, or another move, begins anew. Moves that give a term up or answer an election never wait long.
+/// Exponential backoff for a move that keeps failing, from 0.5 to 30 seconds. A new view or a different move resets
+/// it. Moves that fence, freeze or promote always retry quickly.
 final class MoveBackoff {
 
     private static final long FIRST_MILLIS = 500;
@@ -22,7 +22,7 @@ final class MoveBackoff {
     private long dueAt;
     private final Set<String> heard = new HashSet<>();
 
-    /// How long `move` has to wait; zero when it is due.
+    /// Returns how long `move` must wait, or zero if it is due.
     long waitMillis(Move move, long viewVersion, long now) {
         if (!isFailing(move) || viewVersion != version) {
             failing = null;
@@ -41,7 +41,7 @@ final class MoveBackoff {
         return wait;
     }
 
-    /// An election that is asked about again is the same one.
+    /// A repeated freeze request for the same election is treated as the same move.
     private boolean isFailing(Move move) {
         return move.equals(failing)
                 || (move instanceof Move.Freeze asked
@@ -49,18 +49,21 @@ final class MoveBackoff {
                         && asked.election().equals(before.election()));
     }
 
-    /// Whether the last failure is worth a word.
+    /// Returns how the latest failure should be reported.
     Telling told() {
-        return failures < TOLD_AFTER ? Telling.EACH : failures == TOLD_AFTER ? Telling.FOR_GOOD : Telling.NO_MORE;
+        return failures < TOLD_AFTER
+                ? Telling.EACH
+                : failures == TOLD_AFTER ? Telling.FOR_GOOD : Telling.NO_MORE;
     }
 
-    /// Whether people have not heard of it yet: of one cause they hear once until all is well, or somebody asks,
-    /// however often the move changes in between. Positions and numbers in `why` tell no causes apart.
+    /// Returns whether this cause has not been reported yet. Each cause is reported once until
+    /// [#resetReportedCauses], however often the move changes in between. WAL positions and numbers in `reason` are
+    /// ignored.
     boolean isNews(Move move, String why) {
         return heard.add(move.getClass().getSimpleName() + NUMBERS.matcher(why).replaceAll("#"));
     }
 
-    /// What was wrong is over, or an operator waits for an answer.
+    /// Called when the problem is resolved, or when an operator is waiting for a result.
     void tellAnew() {
         heard.clear();
     }

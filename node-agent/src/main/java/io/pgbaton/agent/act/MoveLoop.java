@@ -34,7 +34,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The one thread that moves the server: looks at the situation, makes the next move, looks again.
+/// The control loop, and the only thread that executes moves: it observes the situation, executes the next move,
+/// and repeats.
 public final class MoveLoop {
 
     private static final Logger LOG = LoggerFactory.getLogger(MoveLoop.class);
@@ -83,7 +84,7 @@ public final class MoveLoop {
         this.catchUp = new ArchiveCatchUp(server);
     }
 
-    /// All its work, from what the lease file said at the start on.
+    /// Returns the loop as a task that starts from the lease state found at startup.
     public Runnable after(LeaseAfterRestart restart) {
         return () -> run(restart);
     }
@@ -93,7 +94,7 @@ public final class MoveLoop {
             goOnOrFence(restart);
             standbyMoves.cleanUp();
             if (server.observer().last().state() == ServerState.NO_DATA) {
-                // whose data directory it is has to be known before anything is written into it
+                // Identify the data directory before anything is written to it.
                 server.observer().look();
             }
             while (!Thread.currentThread().isInterrupted()) {
@@ -106,30 +107,30 @@ public final class MoveLoop {
         }
     }
 
-    /// L7, before any other move.
+    /// Runs before any other move (rule L7).
     private void goOnOrFence(LeaseAfterRestart restart) throws InterruptedException {
         switch (restart) {
             case LeaseAfterRestart.NoLease _ -> {}
             case LeaseAfterRestart.GoesOn(LeaseClock lease, long _) ->
                 LOG.info(
-                        "the lease of term {} goes on, for {} ms",
+                        "Resuming the lease of term {}, valid for another {} ms",
                         lease.term(),
                         lease.until() - cluster.leases().now());
             case LeaseAfterRestart.Fence(Term term, String why) -> {
                 Move.Fence fence = new Move.Fence(term, Move.How.AT_ONCE, why);
                 messages.say(fence);
                 while (fencing.fence(fence) instanceof MoveResult.Failed(String failure)) {
-                    LOG.error("{}", failure);
+                    LOG.error("Failed to fence this node: {}", failure);
                     wakeUp.await(1_000);
                 }
             }
         }
     }
 
-    /// One move; answers how long to wait for a signal before the next look.
+    /// Executes one move and returns how many milliseconds to wait for a signal before the next iteration.
     private long round() {
         try {
-            // before the look: what is asked from here on, the move gives way to
+            // Create the scope before observing, so that any later decision preempts the move.
             MoveScope scope = new MoveScope(cluster.decisions());
             serviceOrders.giveUpLate();
             catchUp.keep(server.observer().last());
@@ -154,13 +155,12 @@ public final class MoveLoop {
         } catch (StateProblem e) {
             throw e;
         } catch (RuntimeException e) {
-            LOG.error("the next move failed in an unexpected way: {}", e.toString(), e);
+            LOG.error("Unexpected error in the control loop: {}", e.toString(), e);
             return 1_000;
         }
     }
 
-    /// What people were told of a node that does not come back counts no more when it is back, or when somebody
-    /// asks.
+    /// Resets the record of reported failures when the node has recovered or an operator makes a new request.
     private void heed(DecisionLog log) {
         ServerStatus status = server.observer().last().status();
         boolean follows = status != null
@@ -208,8 +208,8 @@ public final class MoveLoop {
                         server.state().installation()));
     }
 
-    /// A delayed standby that was started again does not stream before its time, nor does one that fetches log
-    /// from its backup's archive: nothing is wrong with them.
+    /// Returns zero for a standby that is not expected to stream yet: a restarted delayed standby, or one that is
+    /// restoring WAL from the backup archive.
     private long detachedMillis(Observation seen) {
         return seen.detachedSince() == null || seen.isDelayed() || catchUp.goesOn(seen)
                 ? 0

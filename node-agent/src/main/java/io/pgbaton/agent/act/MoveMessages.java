@@ -9,7 +9,7 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// What is said of the moves: each in the agent's log, and those that are refused or keep failing to people.
+/// Logs every move, and emits events for moves that are refused or keep failing.
 final class MoveMessages {
 
     private static final Logger LOG = LoggerFactory.getLogger(MoveMessages.class);
@@ -25,7 +25,7 @@ final class MoveMessages {
         this.backoff = backoff;
     }
 
-    /// Once, as long as it stays the same.
+    /// Logs the move unless it is the same as the previous one.
     void say(Move move) {
         String what = describe(move);
         if (what.equals(said)) {
@@ -33,9 +33,9 @@ final class MoveMessages {
         }
         said = what;
         if (move instanceof Move.Refuse(String why, boolean isNews)) {
-            LOG.error("refused: {}", why);
+            LOG.error("Cannot manage this node: {}", why);
             if (isNews) {
-                events.announce(EventKind.AGENT_REFUSED, Events.Said.failed(why));
+                events.announce(EventKind.AGENT_REFUSED, Events.Said.failed("Cannot manage this node: " + why));
             }
         } else {
             LOG.info("{}", what);
@@ -45,36 +45,54 @@ final class MoveMessages {
     private static String describe(Move move) {
         return switch (move) {
             case Move.Stay(String why) -> why;
-            case Move.Fence fence -> "fence up to term " + fence.term() + ": " + fence.why();
+            case Move.Fence fence -> "Fencing this node up to term " + fence.term() + ": " + fence.why();
             case Move.Promote promote ->
-                "promote under term " + promote.command().term();
-            case Move.Freeze freeze -> "freeze for term " + freeze.election().term();
-            case Move.Follow follow -> "follow node " + follow.upstream();
-            case Move.Rejoin rejoin -> "rejoin node " + rejoin.upstream();
-            case Move.Clone clone -> "clone node " + clone.upstream();
-            case Move.Serve serve -> serve.order().service().action().word() + " the server, as an operator asked";
-            case Move.Adopt adopt -> "adopt term " + adopt.term() + ", view " + adopt.view();
-            case Move.Start _, Move.Stop _, Move.Resume _ -> name(move) + " the server";
+                "Promoting to primary in term " + promote.command().term();
+            case Move.Freeze freeze ->
+                "Freezing replication for the election of term " + freeze.election().term();
+            case Move.Follow follow -> "Following node " + follow.upstream();
+            case Move.Rejoin rejoin -> "Rejoining as a standby of node " + rejoin.upstream();
+            case Move.Clone clone -> "Cloning from node " + clone.upstream();
+            case Move.Serve serve ->
+                "Running a " + serve.order().service().action().word() + " requested by an operator";
+            case Move.Adopt adopt -> "Adopting term " + adopt.term() + ", view " + adopt.view();
+            case Move.Start _ -> "Starting PostgreSQL";
+            case Move.Stop _ -> "Stopping PostgreSQL";
+            case Move.Resume _ -> "Allowing PostgreSQL to start again";
             case Move.Refuse(String why, boolean _) -> why;
         };
     }
 
     private static String name(Move move) {
-        return move.getClass().getSimpleName().toLowerCase(Locale.ROOT);
+        return switch (move) {
+            case Move.Fence _ -> "fence this node";
+            case Move.Promote _ -> "promote this node";
+            case Move.Freeze _ -> "freeze replication";
+            case Move.Follow follow -> "follow node " + follow.upstream();
+            case Move.Rejoin rejoin -> "rejoin node " + rejoin.upstream();
+            case Move.Clone clone -> "clone from node " + clone.upstream();
+            case Move.Adopt adopt -> "adopt view " + adopt.view();
+            case Move.Start _, Move.Resume _ -> "start PostgreSQL";
+            case Move.Stop _ -> "stop PostgreSQL";
+            case Move.Serve _, Move.Stay _, Move.Refuse _ -> "manage PostgreSQL";
+        };
     }
 
-    /// What has to be done stays so and is tried for ever; people hear of it until that has not helped, and then
-    /// once more, for good.
+    /// Reports a failed move, which is retried indefinitely. The first failures are warnings, the third also emits
+    /// an event, and later ones are logged at debug level.
     void failed(Move move, String why) {
         switch (backoff.told()) {
-            case EACH -> LOG.warn("{} failed: {}; it is tried again", name(move), why);
+            case EACH -> LOG.warn("Failed to {}, will retry: {}", name(move), why);
             case FOR_GOOD -> {
-                LOG.warn("{} keeps failing: {}; it is tried on, twice a minute in the end", name(move), why);
+                LOG.warn(
+                        "Failed to {} repeatedly, will keep retrying (at least every 30 s) without further warnings: {}",
+                        name(move),
+                        why);
                 eventOf(move)
                         .filter(_ -> backoff.isNews(move, why))
-                        .ifPresent(kind -> events.announce(kind, Events.Said.failed(why)));
+                        .ifPresent(kind -> events.announce(kind, Events.Said.failed("Failed to " + name(move) + ": " + why)));
             }
-            case NO_MORE -> LOG.debug("{} failed: {}", name(move), why);
+            case NO_MORE -> LOG.debug("Failed to {}: {}", name(move), why);
         }
     }
 

@@ -18,13 +18,13 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 
-/// Does to the server what an operator asked for (repmgr's `node service`), and says how it went. Each order is
-/// tried once: whoever asked is there to ask again.
+/// Runs the service actions that an operator requests (like repmgr's `node service`) and reports the result. Each
+/// request is attempted once, because the operator can repeat it.
 final class ServiceOrders {
 
     private static final Duration START = Duration.ofSeconds(60);
     private static final Duration KILL = Duration.ofSeconds(10);
-    /// Whoever asked looks on for two minutes, and asks again.
+    /// The requester waits for two minutes and can then repeat the request.
     private static final Duration LATE = Duration.ofSeconds(60);
 
     private final ServerContext server;
@@ -41,7 +41,7 @@ final class ServiceOrders {
         ServiceAction action = move.order().service().action();
         cluster.decisions().served(move.order());
         if (action == ServiceAction.CHECKPOINT) {
-            // it takes as long as it takes, and no move waits for it
+            // A checkpoint can take a long time and must not block other moves.
             Thread.ofVirtual().name("checkpoint").start(() -> tell(action, System.nanoTime(), this::checkpoint));
         } else {
             tell(action, System.nanoTime(), () -> now(action));
@@ -49,14 +49,14 @@ final class ServiceOrders {
         return MoveResult.DONE;
     }
 
-    /// A server that has not been fit for it by now is not restarted when nobody expects it any more.
+    /// Fails a request that could not run in time, so that a server is not restarted long after the operator asked.
     void giveUpLate() {
         cluster.decisions().serveOlderThan(LATE).ifPresent(order -> {
             cluster.decisions().served(order);
             tell(
                     order.service().action(),
                     System.nanoTime(),
-                    () -> Postgres.Outcome.failed("its server was not fit for it within " + LATE.toSeconds() + " s"));
+                    () -> Postgres.Outcome.failed("the server was not ready for this action within " + LATE.toSeconds() + " s"));
         });
     }
 
@@ -68,25 +68,25 @@ final class ServiceOrders {
         return switch (action) {
             case RELOAD -> {
                 Postgres.Outcome told = server.postgres().reload();
-                yield told.done() ? Postgres.Outcome.done("its server has read its configuration again") : told;
+                yield told.done() ? Postgres.Outcome.done("configuration reloaded") : told;
             }
             case RESTART -> restart();
             case CHECKPOINT -> checkpoint();
-            case START, STOP -> Postgres.Outcome.failed("the order is none to be done once");
+            case START, STOP -> Postgres.Outcome.failed("this is not a one-time action");
         };
     }
 
     private Postgres.Outcome checkpoint() throws SQLException {
         server.postgres().checkpoint(server.patience().shutdown());
-        return Postgres.Outcome.done("its server has made a checkpoint");
+        return Postgres.Outcome.done("checkpoint completed");
     }
 
-    /// A standby's only: what is writable is not stopped but by a fence. It comes up as it was set up.
+    /// Restarts a standby with its current configuration. A primary is only ever stopped by a fence.
     private Postgres.Outcome restart() {
         Observation seen = server.observer().last();
         boolean up = seen.state() == ServerState.RUNNING || seen.state() == ServerState.HUNG;
         if (!up || seen.role() != Role.STANDBY) {
-            return Postgres.Outcome.failed("its server is no standby any more, and is not restarted");
+            return Postgres.Outcome.failed("the server was not restarted because it is not a running standby");
         }
         Postgres.Outcome ended = end();
         if (!ended.done()) {
@@ -98,15 +98,15 @@ final class ServiceOrders {
         }
         Postgres.Outcome started = server.postgres().start(START);
         server.observer().look();
-        return started.done() ? Postgres.Outcome.done("its server was restarted" + ended.words()) : started;
+        return started.done() ? Postgres.Outcome.done("server restarted" + ended.words()) : started;
     }
 
-    /// No process of it is left afterwards. One that hangs, or does not end within its time, is killed, which its
-    /// words say.
+    /// Stops the server and leaves no process behind. A server that hangs or exceeds the shutdown timeout is
+    /// killed, and the outcome's message says so.
     private Postgres.Outcome end() {
         boolean hung = server.observer().last().state() == ServerState.HUNG;
         Postgres.Outcome clean = hung
-                ? Postgres.Outcome.failed("it hung, and was killed")
+                ? Postgres.Outcome.failed("it was unresponsive and was killed")
                 : server.postgres().stopCleanly(server.patience().shutdown());
         Postgres.Outcome gone = server.postgres().kill(KILL);
         return gone.done() ? Postgres.Outcome.done(clean.done() ? "" : " (" + clean.words() + ")") : gone;
@@ -120,7 +120,7 @@ final class ServiceOrders {
         }
     }
 
-    /// For good, until it is asked to start.
+    /// Stops the server and keeps it stopped until an operator starts it.
     MoveResult stop() {
         boolean news = !cluster.durable().standing().atRest();
         MoveResult rest = rest(true);
@@ -129,7 +129,7 @@ final class ServiceOrders {
         return gone.done() ? rest : MoveResult.failed(gone.words());
     }
 
-    /// The server may start again; a later move starts it.
+    /// Allows the server to start again. A later move starts it.
     MoveResult resume() {
         startAsked = true;
         return rest(false);
@@ -141,15 +141,15 @@ final class ServiceOrders {
         return MoveResult.DONE;
     }
 
-    /// Every start that went well; it is told when an operator waits for it.
+    /// Called after every successful start. Emits an event if an operator requested the start.
     void started() {
         if (startAsked) {
             startAsked = false;
-            tell(ServiceAction.START, System.nanoTime(), () -> Postgres.Outcome.done("its server runs again"));
+            tell(ServiceAction.START, System.nanoTime(), () -> Postgres.Outcome.done("server started"));
         }
     }
 
-    /// Told once, and once more when what could not be ended has ended after all.
+    /// Reports the stop once, and again if a server that could not be killed has finally exited.
     private void stopped(Postgres.Outcome gone, boolean news) {
         boolean isNews = news || gone.done() == outlives;
         outlives = !gone.done();
@@ -161,7 +161,7 @@ final class ServiceOrders {
                 System.nanoTime(),
                 () -> gone.done()
                         ? Postgres.Outcome.done(
-                                "its server is stopped, and stays so until it is started" + gone.words())
+                                "server stopped until an operator starts it" + gone.words())
                         : gone);
     }
 

@@ -14,7 +14,7 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Makes a newer view the one that this node goes by: with its lease, its commits and its heartbeat.
+/// Adopts a newer view: applies it to the lease, to synchronous replication and to the heartbeat.
 final class ViewAdoption {
 
     private static final Logger LOG = LoggerFactory.getLogger(ViewAdoption.class);
@@ -28,8 +28,8 @@ final class ViewAdoption {
         this.commits = commits;
     }
 
-    /// M1: the lease first, so that no heartbeat names a view before its followers are asked; nor before commits
-    /// wait for its standbys (F5). Until then the older version is named.
+    /// Updates the lease first. A heartbeat must not name a view until grants are requested from its voters (rule
+    /// M1) and commits wait for its standbys (rule F5). Until then, heartbeats name the older version.
     MoveResult adopt(Move.Adopt adopt) {
         DecisionLog log = cluster.decisions().log();
         if (log.view().version() != adopt.view()) {
@@ -37,7 +37,7 @@ final class ViewAdoption {
         }
         Optional<String> lacking = Optional.empty();
         if (log.iAmPrimary() && log.view().term().equals(adopt.term())) {
-            // not on the way of a promotion: only a restart needs it, and may do without
+            // Kept off the promotion path: only a restart uses the stored view, and it can do without.
             cluster.leases().facts().storeView(cluster.decisions());
             LeaseClock.Reign reign = LeaseClock.Reign.of(log.view(), log.me());
             cluster.leases().change((lease, now) -> lease.holds(now) ? lease.lead(reign, now) : lease);
@@ -51,16 +51,16 @@ final class ViewAdoption {
             cluster.durable().change(standing -> standing.adopt(adopt.term(), named ? adopt.view() : standing.view()));
             cluster.heartbeats().beat();
         }
-        lacking.ifPresent(why -> LOG.debug("view {} is not gone by yet: {}", adopt.view(), why));
+        lacking.ifPresent(why -> LOG.debug("View {} is not adopted yet: {}", adopt.view(), why));
         return named ? MoveResult.DONE : new MoveResult.Again(LOOK_AGAIN_MILLIS);
     }
 
-    /// A standby's setting binds nobody: it is there so that the server has heeded it when it is promoted.
+    /// The setting has no effect on a standby. It is set early so that it is already active at promotion.
     private void prepareCommits(ClusterView view) {
         try {
             commits.prepare(view);
         } catch (IOException | SQLException e) {
-            LOG.warn("synchronous_standby_names cannot be set: {}", ServerContext.oneLine(e));
+            LOG.warn("Failed to set synchronous_standby_names: {}", ServerContext.oneLine(e));
         }
     }
 }

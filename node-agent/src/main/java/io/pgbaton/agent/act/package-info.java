@@ -1,4 +1,5 @@
-/// Carries moves out, one at a time: the loop, its back-off, and what an operator asks of the server.
+/// The control loop, which executes one move at a time, with its backoff and the service actions that operators
+/// request.
 @NullMarked
 package io.pgbaton.agent.act;
 

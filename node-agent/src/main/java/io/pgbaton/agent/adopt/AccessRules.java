@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/// What the role of `conninfo` may do, and whether it gets in.
+/// Checks that the role in `conninfo` can connect and has the required privileges.
 final class AccessRules {
 
     private final AdoptionFacts facts;
@@ -30,8 +30,8 @@ final class AccessRules {
                     MUST,
                     "replication connection",
                     "refused",
-                    "standbys stream as " + user + ": " + refused,
-                    "host replication " + user + " ADDRESSES scram-sha-256 in pg_hba.conf, and a reload",
+                    "standbys must be able to stream as " + user + ": " + refused,
+                    "add \"host replication " + user + " ADDRESSES scram-sha-256\" to pg_hba.conf and reload",
                     false));
         }
         password(findings);
@@ -41,7 +41,7 @@ final class AccessRules {
 
     private void rights(List<Finding> findings) {
         if (access.superuser()) {
-            findings.add(fine("role " + access.role(), "superuser", "may do all that the agent has to"));
+            findings.add(fine("role " + access.role(), "superuser", "has all required privileges"));
             return;
         }
         access.lacking().stream()
@@ -49,7 +49,7 @@ final class AccessRules {
                 .map(right -> right.lackedBy(access.role(), facts.server().version()))
                 .forEach(findings::add);
         if (access.lacking().isEmpty()) {
-            findings.add(fine("role " + access.role(), "no superuser", "has every right that the agent needs"));
+            findings.add(fine("role " + access.role(), "not a superuser", "has all required privileges"));
         }
     }
 
@@ -62,15 +62,15 @@ final class AccessRules {
                 refused == null
                         ? fine(
                                 "password in conninfo",
-                                "left out",
-                                "agent.conf is without it: the passfile has it, or it is not asked for")
+                                "omitted",
+                                "not copied to agent.conf: the password file has it, or none is required")
                         : new Finding(
                                 MUST,
                                 "password in conninfo",
-                                "in no passfile",
-                                "agent.conf holds no password, and without it: " + refused,
-                                "*:*:*:" + access.role()
-                                        + ":PASSWORD in ~/.pgpass (mode 0600) of the server's user, on every node",
+                                "not in a password file",
+                                "the password is not copied to agent.conf, and connecting without it fails: " + refused,
+                                "add *:*:*:" + access.role()
+                                        + ":PASSWORD to ~/.pgpass (mode 0600) of the PostgreSQL user on every node",
                                 false));
     }
 
@@ -82,8 +82,8 @@ final class AccessRules {
                     MUST,
                     "conninfo",
                     host.isEmpty() ? "has no host" : "host=" + host,
-                    "every other node reaches this server by it",
-                    "host=ADDRESS in conninfo of repmgr.conf, and register again",
+                    "the other nodes use it to connect to this server",
+                    "set host=ADDRESS in conninfo in repmgr.conf, and register the node again",
                     false));
         } else {
             facts.conf()
@@ -92,9 +92,9 @@ final class AccessRules {
                     .ifPresent(problem -> findings.add(new Finding(
                             MUST,
                             "conninfo",
-                            "not read alike",
+                            "not supported",
                             problem,
-                            "another conninfo in repmgr.conf, and register again",
+                            "change conninfo in repmgr.conf, and register the node again",
                             false)));
         }
     }

@@ -8,15 +8,15 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Everything that was found out about one node under repmgr. `server` is the one that its repmgr.conf leads to.
+/// The facts collected about one repmgr node. `server` is the server that its repmgr.conf connects to.
 public record AdoptionFacts(RepmgrFile conf, List<Node> nodes, Server server, Access access) {
 
     public AdoptionFacts {
         nodes = List.copyOf(nodes);
     }
 
-    /// A row of `repmgr.nodes`. `conninfo` is without its password; `problem` says why its server could not be
-    /// asked, null when it could.
+    /// A row of `repmgr.nodes`. `conninfo` has no password. `problem` is why the server could not be queried, or
+    /// null.
     public record Node(
             Survey.Registered registered,
             String location,
@@ -24,8 +24,8 @@ public record AdoptionFacts(RepmgrFile conf, List<Node> nodes, Server server, Ac
             String conninfo,
             @Nullable String problem) {}
 
-    /// The server beside repmgr. `version` is `server_version_num`; `settings` are those of `pg_settings` that this
-    /// role may see.
+    /// The server that repmgr manages. `version` is `server_version_num`. `settings` are the rows of `pg_settings`
+    /// that the role can see.
     public record Server(int version, boolean standby, Map<String, String> settings, Streams streams, Launch launch) {
 
         public Server {
@@ -46,11 +46,11 @@ public record AdoptionFacts(RepmgrFile conf, List<Node> nodes, Server server, Ac
         }
     }
 
-    /// Whether it receives, as a standby, and how many of its WAL senders are taken.
+    /// Whether the server receives WAL as a standby, and how many WAL senders are in use.
     public record Streams(boolean receives, long senders) {}
 
-    /// How the running server was started: the program and its options, as `postmaster.opts` has them; `problem` says
-    /// why that could not be read, null when it could.
+    /// The program and options that started the server, from `postmaster.opts`. `problem` is why that file could
+    /// not be read, or null.
     public record Launch(
             String program, List<String> options, @Nullable String problem) {
 
@@ -59,8 +59,9 @@ public record AdoptionFacts(RepmgrFile conf, List<Node> nodes, Server server, Ac
         }
     }
 
-    /// What the role of `conninfo` may do, and how it gets in. The two problems are null when there is none: of a
-    /// replication connection, and of a connection without the password that `conninfo` holds.
+    /// The privileges and connectivity of the role in `conninfo`. `replicationProblem` is why a replication
+    /// connection failed, and `passfileProblem` is why a connection without the inline password failed. Each is
+    /// null on success.
     public record Access(
             String role,
             boolean superuser,
@@ -84,7 +85,7 @@ public record AdoptionFacts(RepmgrFile conf, List<Node> nodes, Server server, Ac
         return self().filter(node -> !node.registered().hasServer()).isPresent();
     }
 
-    /// The servers that are to take part, this one included.
+    /// Returns the number of active servers in the cluster, including this one.
     long servers() {
         return nodes.stream()
                 .filter(node -> node.registered().active() && node.registered().hasServer())

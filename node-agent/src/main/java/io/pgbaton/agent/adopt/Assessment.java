@@ -5,8 +5,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/// What has to be, or should be, mended before a node is taken over; what matters most comes first. Same facts, same
-/// findings.
+/// Lists what must or should be fixed before a node is adopted, most important first. The result depends only on
+/// the facts.
 public final class Assessment {
 
     private Assessment() {}
@@ -18,7 +18,7 @@ public final class Assessment {
             findings.addAll(new LeftoverRules(facts).all());
             findings.addAll(new AccessRules(facts).all());
         }
-        // stable: within a level they stay as they were looked at
+        // The sort is stable, so findings of the same level stay in the order of the checks.
         findings.sort(Comparator.comparing(Finding::level));
         return List.copyOf(findings);
     }

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/// What repmgr has registered, against what is really there. Only a cluster that is well is taken over.
+/// Compares repmgr's registrations with the actual state of the cluster. Only a healthy cluster can be adopted.
 final class ClusterRules {
 
     private final AdoptionFacts facts;
@@ -38,7 +38,7 @@ final class ClusterRules {
         must(
                 "repmgr.nodes",
                 "no node " + facts.conf().nodeId(),
-                "only what repmgr has registered is taken over",
+                "only nodes that are registered with repmgr can be adopted",
                 "repmgr -f " + facts.conf().file() + " standby register");
     }
 
@@ -52,8 +52,8 @@ final class ClusterRules {
             must(
                     "primary in repmgr.nodes",
                     names.isEmpty() ? "none" : String.join(", ", names),
-                    "a cluster is taken over under its one primary",
-                    "repmgr primary register -F on the node that is primary");
+                    "the cluster must have exactly one primary",
+                    "run repmgr primary register -F on the primary");
         }
     }
 
@@ -62,25 +62,25 @@ final class ClusterRules {
         String what = "node " + registered.id() + " (" + registered.name() + ")";
         Survey.Found found = registered.found();
         if (!registered.active()) {
-            should(what, "inactive", "it is left out", "bring it back with repmgr, or repmgr standby unregister");
+            should(what, "inactive", "the node will not be adopted", "rejoin it with repmgr, or run repmgr standby unregister");
         } else if (found == null) {
             must(
                     what,
-                    "not reached",
-                    "its conninfo in repmgr.nodes leads nowhere from here: " + node.problem(),
-                    "start it, mend its conninfo or pg_hba.conf, or unregister it");
+                    "unreachable",
+                    "cannot connect from this host with its conninfo in repmgr.nodes: " + node.problem(),
+                    "start the node, fix its conninfo or pg_hba.conf, or unregister it");
         } else if (found.as() != actual(registered.type())) {
             must(
                     what,
-                    "registered as " + word(registered.type()) + ", runs as " + word(found.as()),
-                    "two servers may take writes, or nobody knows which is the primary",
-                    "put it right with repmgr first");
+                    "registered as " + word(registered.type()) + ", running as " + word(found.as()),
+                    "two servers may be accepting writes, or the primary is unknown",
+                    "resolve this with repmgr first");
         } else {
             well(registered, found, what);
         }
     }
 
-    /// A witness has a server of its own, which is writable.
+    /// A repmgr witness has its own writable server.
     private static Survey.Kind actual(Survey.Kind registered) {
         return registered == Survey.Kind.WITNESS ? Survey.Kind.PRIMARY : registered;
     }
@@ -89,11 +89,11 @@ final class ClusterRules {
         String daemon = ", repmgrd " + found.repmgrd();
         findings.add(
                 registered.hasServer()
-                        ? Finding.fine(what, word(registered.type()) + daemon, "registered so, and running so")
+                        ? Finding.fine(what, word(registered.type()) + daemon, "running as registered")
                         : Finding.fine(
                                 what,
                                 "witness" + daemon,
-                                "becomes a witness without a server: its database is needed no more"));
+                                "becomes a witness without a server; its database is not needed"));
     }
 
     private void stream() {
@@ -102,14 +102,14 @@ final class ClusterRules {
             must(
                     "pg_stat_wal_receiver",
                     "not streaming",
-                    "this standby gets nothing from its upstream",
-                    "repmgr standby follow, or look into the server's log");
+                    "this standby is not receiving WAL from its upstream",
+                    "run repmgr standby follow, or check the server log");
         }
         facts.self()
                 .map(AdoptionFacts.Node::registered)
                 .flatMap(this::cascade)
                 .ifPresent(upstream -> findings.add(
-                        Finding.fine("upstream_node_id", upstream.toString(), "the cascade is kept, in agent.conf")));
+                        Finding.fine("upstream_node_id", upstream.toString(), "cascading replication is preserved in agent.conf")));
     }
 
     private Optional<NodeId> cascade(Survey.Registered self) {
@@ -125,10 +125,10 @@ final class ClusterRules {
             should(
                     "failover",
                     "not set",
-                    "that is manual, as repmgr has it: this node will never be promoted by itself",
-                    "failover=automatic in repmgr.conf");
+                    "repmgr defaults to manual, so this node will never be promoted automatically",
+                    "set failover=automatic in repmgr.conf");
         } else if (failover.equals("manual")) {
-            findings.add(fine("failover", failover, "is kept: this node is never promoted by itself"));
+            findings.add(fine("failover", failover, "preserved: this node is never promoted automatically"));
         }
         facts.self().ifPresent(this::differences);
     }
@@ -144,8 +144,8 @@ final class ClusterRules {
             should(
                     name,
                     written,
-                    "repmgr.nodes says " + registered + ": what the file says is taken over",
-                    name + "='" + registered + "' in repmgr.conf, when that is meant");
+                    "repmgr.nodes has " + registered + ", but the value from repmgr.conf will be used",
+                    "set " + name + "='" + registered + "' in repmgr.conf to keep the registered value");
         }
     }
 

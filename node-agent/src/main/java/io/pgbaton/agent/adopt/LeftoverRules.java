@@ -14,12 +14,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/// What a restore or another manager left in the server's settings: what the agent overrules by itself, and
-/// what only a person can put right.
+/// Checks for settings left behind by a restore or another manager. The agent overrides some of them, and an
+/// operator must fix the rest.
 final class LeftoverRules {
 
     private static final int MAJOR = 10_000;
-    /// Findings of their own say more.
+    /// These have dedicated, more detailed findings.
     private static final Set<String> TOLD_ELSEWHERE = Set.of("hot_standby", "recovery_min_apply_delay");
 
     private static final Set<String> LOOPBACK = Set.of("", "localhost", "127.0.0.1", "::1");
@@ -36,8 +36,8 @@ final class LeftoverRules {
     List<Finding> all() {
         name();
         overruled();
-        said("archive_cleanup_command", "it removes log from the archive that other nodes may need");
-        said("recovery_end_command", "it runs before a promotion ends: the cluster is without a primary meanwhile");
+        said("archive_cleanup_command", "it removes WAL from the archive that other nodes may need");
+        said("recovery_end_command", "a promotion waits for it, and the cluster has no primary during that time");
         readOnly();
         slot();
         listening();
@@ -51,8 +51,8 @@ final class LeftoverRules {
                         MUST,
                         "node_name",
                         name,
-                        "standbys are attached under it, and commits wait for it: PostgreSQL would change it on its way",
-                        "node_name in repmgr.conf, " + problem + "; then register again (-F)",
+                        "synchronous replication identifies standbys by this name, and PostgreSQL would alter it",
+                        "change node_name in repmgr.conf (" + problem + "), then register the node again with -F",
                         false)));
     }
 
@@ -60,9 +60,9 @@ final class LeftoverRules {
         OverruleRules.Heir heir = new OverruleRules.Heir(server.version() / MAJOR, false, false);
         for (OverruledSetting one : OverruleRules.of(heir, server::setting)) {
             if (one.name().equals("restore_command")) {
-                findings.add(fine(one.name(), one.found(), "the agent keeps histories out of it: " + one.why()));
+                findings.add(fine(one.name(), one.found(), "the agent excludes timeline history files from it: " + one.why()));
             } else if (!TOLD_ELSEWHERE.contains(one.name())) {
-                findings.add(reset(one.name(), one.found(), "the agent overrules it: " + one.why()));
+                findings.add(reset(one.name(), one.found(), "the agent overrides it: " + one.why()));
             }
         }
     }
@@ -84,13 +84,13 @@ final class LeftoverRules {
                     SHOULD,
                     "default_transaction_read_only",
                     "on",
-                    "no client writes on a new primary unless it asks to",
+                    "clients cannot write on a new primary unless they request a read-write transaction",
                     "ALTER SYSTEM SET default_transaction_read_only = 'off';",
                     false));
         }
     }
 
-    /// The agent has its server follow by a slot of its own name, or by none.
+    /// The agent streams through its own slot, or without one.
     private void slot() {
         String name = server.setting("primary_slot_name");
         if (!name.isEmpty()
@@ -99,14 +99,14 @@ final class LeftoverRules {
                     SHOULD,
                     "primary_slot_name",
                     name,
-                    "the agent follows by a slot of its own or by none: this one stays on the primary and holds log back"
+                    "the agent uses its own slot or none, so this slot stays on the primary and retains WAL"
                             + " until the disk is full",
-                    "once the agent runs here, on the primary: SELECT pg_drop_replication_slot('" + name + "');",
+                    "after the agent has started here, run on the primary: SELECT pg_drop_replication_slot('" + name + "');",
                     false));
         }
     }
 
-    /// A cluster whose nodes name this host alone to one another is all on it.
+    /// If `conninfo` names a loopback address, the whole cluster runs on this host.
     private void listening() {
         String addresses = server.setting("listen_addresses");
         boolean local = LOOPBACK.contains(addresses.strip())

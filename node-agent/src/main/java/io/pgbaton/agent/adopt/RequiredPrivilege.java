@@ -4,13 +4,13 @@ import io.pgbaton.contracts.adopt.Finding;
 import java.util.List;
 import java.util.Locale;
 
-/// What the agent's role has to be allowed to do where it is no superuser.
+/// The privileges that the agent's role needs if it is not a superuser.
 public enum RequiredPrivilege {
-    /// Not asked of the role itself where repmgr streams as another one.
+    /// Not required of this role if repmgr streams as a different one.
     REPLICATION(Finding.Level.MUST, "standbys stream as this role", "ALTER ROLE %s REPLICATION;"),
     MONITOR(
             Finding.Level.MUST,
-            "the agent reads settings, receivers and the log's directory",
+            "the agent reads settings, WAL receiver status and the WAL directory",
             "GRANT pg_monitor TO %s;"),
     PROMOTE(
             Finding.Level.MUST,
@@ -18,24 +18,24 @@ public enum RequiredPrivilege {
             "GRANT EXECUTE ON FUNCTION pg_promote(boolean, integer) TO %s;"),
     RELOAD(
             Finding.Level.MUST,
-            "the agent has the server read its settings again",
+            "the agent reloads the server's configuration",
             "GRANT EXECUTE ON FUNCTION pg_reload_conf() TO %s;"),
     ALTER_SYSTEM(
             Finding.Level.MUST,
-            "the agent says whom the server follows; before PostgreSQL 15 only a superuser can",
+            "the agent sets the upstream with ALTER SYSTEM; before PostgreSQL 15 this requires a superuser",
             "GRANT ALTER SYSTEM ON PARAMETER " + String.join(", ", Altered.PARAMETERS) + " TO %s;"),
-    CHECKPOINT(Finding.Level.SHOULD, "a checkpoint before a switchover shortens it", "GRANT pg_checkpoint TO %s;"),
+    CHECKPOINT(Finding.Level.SHOULD, "a checkpoint before a switchover shortens the outage", "GRANT pg_checkpoint TO %s;"),
     SIGNAL(
             Finding.Level.SHOULD,
-            "a promotion ends the sessions that replay waits for",
+            "a promotion terminates sessions that block WAL replay",
             "GRANT pg_signal_backend TO %s;"),
     REWIND(
             Finding.Level.SHOULD,
-            "pg_rewind reads from the new primary with them; without, an old primary is copied anew",
+            "pg_rewind needs these functions on the new primary; without them, an old primary must be cloned again",
             "GRANT EXECUTE ON FUNCTION pg_ls_dir(text, boolean, boolean), pg_stat_file(text, boolean), "
                     + "pg_read_binary_file(text), pg_read_binary_file(text, bigint, bigint, boolean) TO %s;");
 
-    /// What the agent sets with `ALTER SYSTEM`.
+    /// The parameters that the agent sets with `ALTER SYSTEM`.
     public static final class Altered {
         public static final List<String> PARAMETERS = List.of(
                 "hot_standby",
@@ -67,7 +67,7 @@ public enum RequiredPrivilege {
         this.grant = grant;
     }
 
-    /// The SQL that gives it to a role.
+    /// Returns the SQL that grants this privilege to `role`.
     public String grantTo(String role) {
         return grant.formatted(role);
     }
@@ -75,7 +75,7 @@ public enum RequiredPrivilege {
     Finding lackedBy(String role, int version) {
         boolean impossible = version < 150000 && (this == ALTER_SYSTEM || this == CHECKPOINT);
         String change = impossible ? "ALTER ROLE " + role + " SUPERUSER;" : grantTo(role);
-        return new Finding(level, "right " + word(), "lacking", why, change, false);
+        return new Finding(level, "privilege " + word(), "missing", why, change, false);
     }
 
     private String word() {

@@ -4,15 +4,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/// The options a server was started with, as `pg_ctl_options` of agent.conf has to give them again: a port or a
-/// `config_file` (as on Debian) may be nowhere else.
+/// Converts a server's startup options to `pg_ctl_options` for agent.conf. They may be the only place that
+/// specifies the port or, as on Debian, `config_file`.
 final class ServerOptions {
 
     private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9_./:=,@%+-]+");
 
     private ServerOptions() {}
 
-    /// Empty when there are none. `-D` is the agent's own to say.
+    /// Returns an empty string if there are no options. Omits `-D`, which the agent supplies.
     static String written(List<String> options) {
         List<String> words = new ArrayList<>();
         for (int i = 0; i < options.size(); i++) {

@@ -8,7 +8,7 @@ import io.pgbaton.contracts.adopt.Finding;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// What the server itself needs. Every node is looked at as the primary it may become.
+/// Checks the server's settings. Every node is evaluated as a potential primary.
 final class ServerRules {
 
     private static final int OLDEST = 130000;
@@ -50,7 +50,7 @@ final class ServerRules {
                         MUST,
                         "server_version_num",
                         Integer.toString(server.version()),
-                        "pgbaton needs PostgreSQL 13: an older one cannot change its upstream without a restart",
+                        "pgbaton requires PostgreSQL 13 or later: older versions cannot change their upstream without a restart",
                         "upgrade PostgreSQL",
                         true));
     }
@@ -58,15 +58,15 @@ final class ServerRules {
     private List<Finding> dataDirectory() {
         String configured = facts.conf().get("data_directory").orElse("");
         String actual = server.setting("data_directory");
-        // not shown to a role without pg_monitor: that is a finding of its own
+        // Hidden from a role without pg_monitor, which is reported separately.
         return actual.isEmpty() || trimmed(actual).equals(trimmed(configured))
                 ? List.of()
                 : List.of(new Finding(
                         MUST,
                         "data_directory",
                         configured,
-                        "the server that conninfo leads to is in " + actual,
-                        "data_directory='" + actual + "' in repmgr.conf",
+                        "the server that conninfo connects to uses " + actual,
+                        "set data_directory='" + actual + "' in repmgr.conf",
                         false));
     }
 
@@ -77,11 +77,11 @@ final class ServerRules {
     }
 
     private List<Finding> walLevel() {
-        return one("wal_level", !server.setting("wal_level").equals("minimal"), "replica", "nobody can stream without");
+        return one("wal_level", !server.setting("wal_level").equals("minimal"), "replica", "required for streaming replication");
     }
 
     private List<Finding> hotStandby() {
-        return one("hot_standby", !server.isOff("hot_standby"), "on", "the agent asks its server as a standby, too");
+        return one("hot_standby", !server.isOff("hot_standby"), "on", "the agent must be able to query a standby");
     }
 
     private List<Finding> one(String name, boolean good, String wanted, String why) {
@@ -97,7 +97,7 @@ final class ServerRules {
 
     private List<Finding> rewinding() {
         if (!server.isOff("data_checksums")) {
-            return List.of(fine("data_checksums", "on", "pg_rewind can bring an old primary back"));
+            return List.of(fine("data_checksums", "on", "pg_rewind can rejoin an old primary"));
         }
         return List.of(
                 server.isOff("wal_log_hints")
@@ -105,15 +105,15 @@ final class ServerRules {
                                         SHOULD,
                                         "wal_log_hints",
                                         "on",
-                                        "without it, or data checksums, pg_rewind cannot bring an old primary back: it"
-                                                + " is copied anew")
+                                        "without it or data checksums, pg_rewind cannot rejoin an old primary,"
+                                                + " which must then be cloned again")
                                 .afterRestart()
-                        : fine("wal_log_hints", "on", "pg_rewind can bring an old primary back"));
+                        : fine("wal_log_hints", "on", "pg_rewind can rejoin an old primary"));
     }
 
     private List<Finding> fullPageWrites() {
         return server.isOff("full_page_writes")
-                ? List.of(set(SHOULD, "full_page_writes", "on", "pg_rewind needs it"))
+                ? List.of(set(SHOULD, "full_page_writes", "on", "required by pg_rewind"))
                 : List.of();
     }
 
@@ -122,12 +122,12 @@ final class ServerRules {
         long there = server.number(name);
         long others = facts.servers() - 1;
         long wanted = facts.servers() + SPARE_SENDERS;
-        String why = "whoever is primary feeds " + others + " more, and a copy takes two for a while";
+        String why = "the primary needs a WAL sender for each standby (" + others + "), and a clone temporarily uses two more";
         if (there >= wanted) {
             boolean full = server.streams().senders() >= there;
             return List.of(
                     full
-                            ? new Finding(SHOULD, name, "all " + there + " are taken", why, "end a stream", false)
+                            ? new Finding(SHOULD, name, "all " + there + " are in use", why, "stop one of the replication connections", false)
                             : fine(name, Long.toString(there), why));
         }
         return List.of(set(there < others ? MUST : SHOULD, name, Long.toString(wanted), why)
@@ -144,7 +144,7 @@ final class ServerRules {
     private List<Finding> slots() {
         String name = "max_replication_slots";
         long needed = facts.servers() - 1;
-        String why = "use_replication_slots is on: whoever is primary holds one for each of " + needed + " more";
+        String why = "use_replication_slots is on, so the primary needs a slot for each standby (" + needed + ")";
         if (!usesSlots()) {
             return List.of();
         }
@@ -165,8 +165,8 @@ final class ServerRules {
                         SHOULD,
                         "wal_keep_size",
                         "1GB",
-                        "there are neither slots nor an archive: a standby that was away finds its log gone, and is"
-                                + " copied anew"));
+                        "without slots or an archive, a standby that was offline may find its WAL removed"
+                                + " and must be cloned again"));
     }
 
     private List<Finding> alterSystem() {
@@ -175,8 +175,8 @@ final class ServerRules {
                         MUST,
                         "allow_alter_system",
                         "off",
-                        "the agent says whom its server follows by ALTER SYSTEM",
-                        "allow_alter_system = on in postgresql.conf, and a reload",
+                        "the agent sets the upstream with ALTER SYSTEM",
+                        "set allow_alter_system = on in postgresql.conf and reload",
                         false))
                 : List.of();
     }
@@ -189,8 +189,8 @@ final class ServerRules {
                         SHOULD,
                         "synchronous_standby_names",
                         names,
-                        "pgbaton leaves it alone, and elects by position alone, until it is asked to keep it",
-                        "pgbaton.failover.synchronous-mode=on in failover.properties",
+                        "pgbaton does not manage this setting, and elects by WAL position only, unless synchronous mode is enabled",
+                        "set pgbaton.failover.synchronous-mode=on in failover.properties",
                         false));
     }
 
@@ -202,13 +202,13 @@ final class ServerRules {
         String value = delay + " ms";
         return List.of(
                 facts.conf().get("priority").filter("0"::equals).isPresent()
-                        ? fine("recovery_min_apply_delay", value, "stays as it is; priority 0 keeps it a standby")
+                        ? fine("recovery_min_apply_delay", value, "preserved; priority 0 prevents its promotion")
                         : new Finding(
                                 SHOULD,
                                 "recovery_min_apply_delay",
                                 value,
-                                "promoted, it would replay all that it has delayed first: so the agent takes the delay away",
-                                "priority=0 in repmgr.conf",
+                                "if this node is promoted, the agent removes the delay and all delayed WAL must be replayed first",
+                                "set priority=0 in repmgr.conf",
                                 false));
     }
 
@@ -217,8 +217,7 @@ final class ServerRules {
                 ? List.of(fine(
                         "shared_preload_libraries",
                         server.setting("shared_preload_libraries"),
-                        "repmgr may stay in it: take it out before the next restart that is due anyway, and drop the"
-                                + " extension after"))
+                        "repmgr can stay for now; remove it before the next planned restart, then drop the extension"))
                 : List.of();
     }
 
@@ -226,7 +225,7 @@ final class ServerRules {
         return server.isOff("restart_after_crash")
                 ? List.of()
                 : List.of(fine(
-                        "restart_after_crash", "on", "the agent turns it off by a reload: it alone starts its server"));
+                        "restart_after_crash", "on", "the agent turns it off with a reload, because only the agent may start the server"));
     }
 
     private List<Finding> launch() {
@@ -237,9 +236,9 @@ final class ServerRules {
                         SHOULD,
                         "postmaster.opts",
                         "unknown",
-                        "how the server was started cannot be seen (" + problem
-                                + "), and the agent has to start it in the same way",
-                        "run this as the user that owns the data directory",
+                        "cannot determine how the server was started (" + problem
+                                + "), and the agent must start it with the same options",
+                        "run this command as the user that owns the data directory",
                         false));
     }
 }

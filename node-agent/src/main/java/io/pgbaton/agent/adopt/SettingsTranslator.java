@@ -10,13 +10,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/// Makes the settings of agent.conf from repmgr.conf, the node's row and the way its server was started.
+/// Derives the agent.conf settings from repmgr.conf, the node's row in `repmgr.nodes` and the server's startup
+/// options.
 public final class SettingsTranslator {
 
     private static final String FILE = "repmgr.conf";
-    private static final String NEEDS_SERVER = "a witness has no server here";
+    private static final String NEEDS_SERVER = "a pgbaton witness has no server";
 
-    /// Names that mean the same to both.
+    /// Settings with the same name and meaning in repmgr and pgbaton.
     private static final List<String> SAME = List.of(
             "node_id",
             "node_name",
@@ -56,7 +57,7 @@ public final class SettingsTranslator {
         return value.toLowerCase(Locale.ROOT).matches("true|on|yes|1|t|y");
     }
 
-    /// The standby that a node streams from; empty when that is the primary, or nobody.
+    /// Returns the standby that a node streams from, or empty if it streams from the primary or not at all.
     static Optional<NodeId> cascade(Survey.Registered self, List<AdoptionFacts.Node> nodes) {
         return Optional.ofNullable(self.upstream())
                 .filter(upstream -> self.type() == Survey.Kind.STANDBY)
@@ -72,7 +73,7 @@ public final class SettingsTranslator {
             take("witness", "on", "repmgr.nodes");
         } else {
             take("conninfo", facts.conf().conninfo().without("password").written(), FILE);
-            // said in any case: where nothing is said, repmgr means manual and the agent automatic
+            // Always written, because repmgr defaults to manual and the agent to automatic.
             take("failover", facts.conf().get("failover").orElse("manual"), FILE);
             facts.self()
                     .flatMap(self -> cascade(self.registered(), facts.nodes()))
@@ -96,17 +97,17 @@ public final class SettingsTranslator {
         int end = program.lastIndexOf('/');
         facts.conf().get("pg_bindir").ifPresentOrElse(folder -> take("pg_bindir", folder, FILE), () -> {
             if (end > 0) {
-                take("pg_bindir", program.substring(0, end), "the server that runs");
+                take("pg_bindir", program.substring(0, end), "the running server");
             }
         });
         String written = facts.conf().get("pg_ctl_options").orElse("");
-        // repmgr starts the server with these; what they say of options wins over how it was started
+        // repmgr starts the server with these, so their -o options take precedence over the running server's.
         String started = written.contains("-o ")
                 ? ""
                 : ServerOptions.written(facts.server().launch().options());
         String both = (written + " " + started).strip();
         if (!both.isEmpty()) {
-            take("pg_ctl_options", both, started.isEmpty() ? FILE : "the server that runs");
+            take("pg_ctl_options", both, started.isEmpty() ? FILE : "the running server");
         }
     }
 

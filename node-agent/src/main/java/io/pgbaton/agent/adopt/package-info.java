@@ -1,5 +1,5 @@
-/// Taking a node over from repmgr: what has to be mended first, and what becomes of its settings. Values only; who asks
-/// the servers is `survey`.
+/// The rules for adopting a node from repmgr: what must be fixed first, and how its settings translate. This
+/// package does no I/O; `survey` collects the facts.
 @NullMarked
 package io.pgbaton.agent.adopt;
 

@@ -3,7 +3,7 @@ package io.pgbaton.agent.concurrent;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 
-/// Short waits with an end.
+/// Short, bounded waits.
 public final class Pause {
 
     private Pause() {}
@@ -16,7 +16,7 @@ public final class Pause {
         }
     }
 
-    /// Looks every `step` milliseconds until it holds. False when it did not within `patience`, or on the way out.
+    /// Polls `condition` until it is true. Returns false on timeout or interruption.
     public static boolean until(BooleanSupplier holds, Duration patience, long step) {
         long deadline = System.nanoTime() + patience.toNanos();
         while (!holds.getAsBoolean()) {

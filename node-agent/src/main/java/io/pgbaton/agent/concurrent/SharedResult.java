@@ -10,8 +10,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
-/// Work that many may ask for and that is done once: who asks while it is under way, or until its result is older than
-/// `fresh`, gets that. So nobody makes an agent open more connections by asking it more often.
+/// Shares one execution of a task among callers. A caller gets the running execution, or its result until that is
+/// older than `maxAge`. Frequent requests therefore cannot make the agent open more connections.
 public final class SharedResult<T> {
 
     private static final ExecutorService THREADS = Executors.newVirtualThreadPerTaskExecutor();
@@ -24,7 +24,8 @@ public final class SharedResult<T> {
         this.fresh = fresh;
     }
 
-    /// The result, if it comes within `patience`. Work that takes longer goes on, and no other begins beside it.
+    /// Returns the result if it arrives within `timeout`. Otherwise the task keeps running, and no second one is
+    /// started.
     public T within(Duration patience, Callable<T> work) throws TimeoutException {
         return awaited(begun(work), patience);
     }
@@ -33,7 +34,7 @@ public final class SharedResult<T> {
         try {
             return work.get(patience.toNanos(), TimeUnit.NANOSECONDS);
         } catch (ExecutionException e) {
-            throw new IllegalStateException("a look failed: " + e.getCause(), e);
+            throw new IllegalStateException("a background check failed: " + e.getCause(), e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new TimeoutException("interrupted");

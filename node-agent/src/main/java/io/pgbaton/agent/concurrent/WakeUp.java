@@ -4,7 +4,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
-/// Wakes the thread that makes moves. A signal while nobody waits is kept.
+/// Wakes up a waiting thread. A signal sent while no thread is waiting is remembered.
 public final class WakeUp {
 
     private final ReentrantLock lock = new ReentrantLock();

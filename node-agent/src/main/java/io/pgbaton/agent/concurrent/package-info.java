@@ -1,4 +1,4 @@
-/// Threads that wait: for a moment, for a signal, for one result that many ask for.
+/// Concurrency helpers: bounded waits, wake-up signals, shared results and log throttling.
 @NullMarked
 package io.pgbaton.agent.concurrent;
 

@@ -17,17 +17,17 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// Everything the agent is told, grouped by what it is for. Read with [AgentFile].
+/// The agent's configuration, grouped by purpose. [AgentFile] loads it.
 public record AgentConfig(Node node, Server server, Bus bus, Local local, Timing timing) {
 
-    /// How strangers get at this node, a line for each way with what to do. Only that of an old libpq is there
-    /// without `insecure`.
+    /// Returns one line, with a remedy, for each way in which this node is exposed. Only the warning about an old
+    /// libpq can occur without `insecure`.
     public List<String> dangers() {
         Stream<String> listening = Stream.of(local.http(), local.peers())
                 .filter(place -> local.credentials().isEmpty() && !place.isLoopback())
                 .limit(1)
-                .map(place -> "this agent listens on " + place
-                        + " without TLS and login: give it credentials (`pgbaton node enrol` makes them)");
+                .map(place -> "This agent listens on " + place
+                        + " without TLS or authentication: create credentials with `pgbaton node enrol`");
         Optional<String> password =
                 ConninfoRules.danger(node.login(), server.replication().passfile(), server.dataDirectory());
         return Stream.of(listening, bus.kafka().warning(SettingsReader.KAFKA).stream(), password.stream())
@@ -35,7 +35,8 @@ public record AgentConfig(Node node, Server server, Bus bus, Local local, Timing
                 .toList();
     }
 
-    /// The same for an agent that nobody hears of, whose state is kept in `folder`.
+    /// Returns a copy for a throwaway agent that listens on ephemeral ports and keeps its state in
+    /// `stateDirectory`.
     public AgentConfig apart(Path folder) {
         Listen anywhere = new Listen("127.0.0.1", 0);
         Local apart = new Local(
@@ -51,8 +52,8 @@ public record AgentConfig(Node node, Server server, Bus bus, Local local, Timing
         return new AgentConfig(node, server, bus, apart, timing);
     }
 
-    /// Who this node is. `login` is how it logs in at the others' servers. `upstream` is the standby it is to
-    /// stream from; empty: the primary. A `witness` has no server.
+    /// The identity of this node. `login` holds the settings for connecting to other nodes' servers. `upstream` is
+    /// the standby to stream from, or empty for the primary. A `witness` has no server.
     public record Node(
             ClusterId cluster,
             NodeId id,
@@ -64,7 +65,7 @@ public record AgentConfig(Node node, Server server, Bus bus, Local local, Timing
             boolean witness,
             Map<String, String> labels) {
 
-        /// To another node's server, at `place`.
+        /// Returns the connection string for another node's server at `address`.
         public Conninfo at(Conninfo place) {
             return login.at(place);
         }
@@ -72,11 +73,10 @@ public record AgentConfig(Node node, Server server, Bus bus, Local local, Timing
 
     public record Election(int priority, String location, boolean automatic, Validation validation) {}
 
-    /// A shell command that is asked before this node may be chosen, empty for none, and how long it may take.
+    /// The shell command that must succeed before this node can be elected (empty for none), and its timeout.
     public record Validation(String command, Duration timeout) {}
 
-    /// The PostgreSQL server beside the agent, how its programs are called, and the PgBouncer that this agent
-    /// drives.
+    /// The local PostgreSQL server, how its programs are run, and the PgBouncer that this agent controls.
     public record Server(
             Path dataDirectory,
             Optional<Path> binaries,
@@ -84,11 +84,12 @@ public record AgentConfig(Node node, Server server, Bus bus, Local local, Timing
             Replication replication,
             Optional<Pooler> pooler) {}
 
-    /// A PgBouncer: its admin console, the file of its `[databases]` that the agent writes, and what stands in it.
+    /// A PgBouncer: its admin console, the `[databases]` file that the agent writes, and the databases listed in
+    /// it.
     public record Pooler(Conninfo console, Path databaseFile, List<String> databases) {}
 
-    /// How standbys are fed and refilled. `user` streams; `cloneAllowed` allows a new base backup when rewinding
-    /// is impossible; `applyDelay` is PostgreSQL's `recovery_min_apply_delay`.
+    /// Replication settings. `user` is the replication role. `cloneAllowed` permits a new base backup when a rewind
+    /// is impossible. `applyDelay` is PostgreSQL's `recovery_min_apply_delay`.
     public record Replication(
             String user,
             Optional<Path> passfile,
@@ -97,21 +98,24 @@ public record AgentConfig(Node node, Server server, Bus bus, Local local, Timing
             Optional<String> applyDelay,
             Cloning cloning) {}
 
-    /// How another server is copied: further options of `pg_basebackup`, where tablespaces go, and the backups that
-    /// are restored instead.
+    /// Clone settings: extra `pg_basebackup` options, the tablespace mapping, and the backups to restore from
+    /// instead.
     public record Cloning(String baseBackupOptions, Map<Path, Path> tablespaces, Optional<Backups> backups) {}
 
-    /// Backups of this cluster: `name` is pgBackRest's stanza, or the server as Barman knows it; `file` is the tool's
-    /// configuration, empty for its own default.
+    /// The cluster's backups. `name` is the pgBackRest stanza or the Barman server name. `file` is the tool's
+    /// configuration file, or empty for its default.
     public record Backups(CloneOptions.Tool tool, String name, Optional<Path> file) {}
 
-    /// How Kafka is reached, and where others reach this agent's HTTP: everybody, and the agents of its cluster.
+    /// The Kafka connection and the URLs that this agent advertises: one for clients, one for the agents of its
+    /// cluster.
     public record Bus(BusAddress kafka, String advertisedUrl, String advertisedPeerUrl) {}
 
-    /// What stays on this host: the agent's own files, where it answers HTTP, to everybody and to the agents of its
-    /// cluster, what signs requests between them and by which it proves who it is, its log, and whether a guard
-    /// watches. `insecure`: other hosts may reach it without TLS and login. `dialects`: under whose names its
-    /// metrics are shown, too.
+    /// Host-local settings: the state directory, the client and peer listeners, the cluster secret, credentials and
+    /// logging.
+    ///
+    /// @param insecure whether other hosts may connect without TLS and authentication
+    /// @param guarded whether a guard supervises the agent
+    /// @param dialects the other tools whose metric names are also exposed
     public record Local(
             Path stateDirectory,
             Listen http,
@@ -123,15 +127,15 @@ public record AgentConfig(Node node, Server server, Bus bus, Local local, Timing
             boolean guarded,
             Set<MetricDialect> dialects) {}
 
-    /// An address of this host, as in a URL, and a port.
+    /// A listen address, in URL form, and a port.
     public record Listen(String host, int port) {
 
-        /// Only this host reaches it.
+        /// Whether only this host can connect.
         public boolean isLoopback() {
             return CertificateHosts.isLoopback(host);
         }
 
-        /// Every address of this host, and none that another host could use.
+        /// Whether this is the wildcard address, which cannot be advertised to other hosts.
         boolean isAny() {
             return host.equals("0.0.0.0") || host.equals("[::]");
         }
@@ -144,9 +148,12 @@ public record AgentConfig(Node node, Server server, Bus bus, Local local, Timing
 
     public record Logging(String level, Optional<Path> file) {}
 
-    /// `hang` is how long a query may stay unanswered, `write` how long a commit may stay unwritten, `drift`
-    /// how far two monotonic clocks may run apart (0.01 is one percent): a grant of this node's binds it so
-    /// much longer (rule L2).
+    /// Timing settings.
+    ///
+    /// @param drift the maximum rate difference between two monotonic clocks (0.01 is one percent); this node's
+    ///   grants bind it that much longer (rule L2)
+    /// @param hang how long a query may go without a response
+    /// @param write how long a commit may take to be written
     public record Timing(
             Duration heartbeat, Duration lease, double drift, Duration hang, Duration write, Patience patience) {
         public LeaseRules leaseRules() {
@@ -154,9 +161,9 @@ public record AgentConfig(Node node, Server server, Bus bus, Local local, Timing
         }
     }
 
-    /// How long each move may take.
+    /// The timeout of each kind of move.
     public record Patience(Duration promote, Duration follow, Duration rejoin, Duration shutdown) {}
 
-    /// A configuration and what was odd about it, one line each.
+    /// A configuration and its warnings, one line each.
     public record Loaded(AgentConfig config, List<String> warnings) {}
 }

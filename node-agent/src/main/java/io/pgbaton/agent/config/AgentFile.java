@@ -14,12 +14,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// Turns an agent's configuration file into an [AgentConfig], or into one line that says what is wrong with it.
-/// Names, defaults and meanings are repmgr's where it has them; `failover` alone defaults to `automatic` here.
+/// Parses an agent's configuration file into an [AgentConfig], or fails with a one-line error. Names, defaults and
+/// meanings match repmgr's where it has the same setting, except that `failover` defaults to `automatic`.
 public final class AgentFile {
 
-    /// What has a meaning though it is not always asked for here: the guard and the command line read some, and some
-    /// count only beside another one.
+    /// Valid settings that are not always read here. The guard or the CLI reads some, and others apply only
+    /// together with another setting.
     private static final Set<String> ALSO_KNOWN = Set.of(
             "watchdog",
             "replication_lag_warning",
@@ -55,8 +55,8 @@ public final class AgentFile {
         if (config.server().replication().applyDelay().isPresent()
                 && node.election().automatic()
                 && node.election().priority() > 0) {
-            warnings.add("recovery_min_apply_delay is set and priority is not 0: this node may be promoted, and has to"
-                    + " replay all that it held back first; set priority = 0");
+            warnings.add("recovery_min_apply_delay is set but priority is not 0. If this node is promoted, it must first"
+                    + " replay all delayed WAL. Set priority = 0.");
         }
         return new AgentConfig.Loaded(config, warnings);
     }
@@ -103,7 +103,7 @@ public final class AgentFile {
         }
         int upstream = settings.requiredNumber("upstream_node_id", 1);
         if (upstream == own) {
-            throw settings.wrong("upstream_node_id", "the node_id of another node");
+            throw settings.wrong("upstream_node_id", "expected the node_id of another node");
         }
         return Optional.of(new NodeId(upstream));
     }
@@ -126,18 +126,18 @@ public final class AgentFile {
                 return cluster;
             }
         } catch (IllegalArgumentException e) {
-            // told below, like the one name that is taken
+            // Reported below, like the reserved name.
         }
         throw settings.wrong(
                 "cluster",
-                "1 to 63 of a-z, 0-9, _ and -, beginning with a letter or digit, and not " + ClusterId.FLEET);
+                "expected 1 to 63 characters from a-z, 0-9, _ and -, starting with a letter or digit, other than " + ClusterId.FLEET);
     }
 
     private Conninfo conninfo() {
         if (isWitness() && settings.text("conninfo").isEmpty()) {
             return new Conninfo(Map.of());
         }
-        String text = settings.required("conninfo", "how every node reaches this server, host=... port=... user=...");
+        String text = settings.required("conninfo", "the connection string that all nodes use for this server (host=... port=... user=...)");
         try {
             Conninfo conninfo = Conninfo.parse(text);
             Optional<String> problem = isWitness() ? ConninfoRules.ofLogin(conninfo) : ConninfoRules.problem(conninfo);
@@ -146,10 +146,10 @@ public final class AgentFile {
             }
             return conninfo;
         } catch (IllegalArgumentException e) {
-            // never shown: the text may hold a password
+            // Do not show the value, which may contain a password.
         }
         throw new ConfigProblem(
-                "conninfo: a libpq connection string is expected: keyword=value pairs or postgresql://");
+                "conninfo: expected a libpq connection string (keyword=value pairs or a postgresql:// URI)");
     }
 
     private AgentConfig.Local local(AgentConfig.Node node) {
@@ -194,9 +194,9 @@ public final class AgentFile {
                 settings.duration(
                         "write_timeout", Duration.ofSeconds(10), Duration.ofSeconds(1), Duration.ofMinutes(5)),
                 patience);
-        // two heartbeats in a row may be lost without the lease ending
+        // The lease must survive two consecutive lost heartbeats.
         if (timing.heartbeat().multipliedBy(3).compareTo(timing.lease()) > 0) {
-            throw settings.wrong("heartbeat_interval", "at most a third of lease");
+            throw settings.wrong("heartbeat_interval", "must be at most a third of lease");
         }
         return timing;
     }

@@ -10,15 +10,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// Reads a file in repmgr.conf's syntax: a [ConfLine] a line, and `include`, `include_if_exists`, `include_dir` read
-/// more.
+/// Reads a file in repmgr.conf syntax: one [ConfLine] per line, with `include`, `include_if_exists` and
+/// `include_dir`.
 final class ConfFile {
 
     private static final int DEEPEST_INCLUDE = 10;
-    /// Nothing that is configured comes near it; what is longer is some other file's content.
+    /// Far above any real value. Anything longer is the content of some other file.
     private static final int LONGEST_VALUE = 16_384;
 
-    /// One setting as it was written, and where.
+    /// A setting as written, and its location.
     record Entry(String name, String value, Place place) {}
 
     record Place(Path file, int line) {
@@ -32,7 +32,7 @@ final class ConfFile {
 
     private ConfFile() {}
 
-    /// The settings in the order they were read; a later one of the same name counts.
+    /// Returns the settings in the order in which they were read, including duplicates.
     static List<Entry> read(Path file) {
         ConfFile reading = new ConfFile();
         reading.readFile(file, 0);
@@ -52,9 +52,9 @@ final class ConfFile {
         } catch (NoSuchFileException e) {
             throw new ConfigProblem(file + ": no such file");
         } catch (java.nio.charset.CharacterCodingException e) {
-            throw new ConfigProblem(file + ": is not written in UTF-8");
+            throw new ConfigProblem(file + ": not valid UTF-8");
         } catch (IOException e) {
-            throw new ConfigProblem(file + ": cannot be read: " + e.getMessage());
+            throw new ConfigProblem(file + ": cannot read the file: " + e.getMessage());
         }
     }
 
@@ -68,8 +68,8 @@ final class ConfFile {
 
     private void readSetting(String name, String value, Place place, Path file, int depth) {
         if (value.length() > LONGEST_VALUE) {
-            throw new ConfigProblem(place + ": " + name + ": a value of " + value.length() + " characters: at most "
-                    + LONGEST_VALUE + " are read");
+            throw new ConfigProblem(place + ": " + name + ": the value has " + value.length()
+                    + " characters, but the maximum is " + LONGEST_VALUE);
         }
         switch (name) {
             case "include", "include_if_exists", "include_dir" -> include(name, value, file, depth, place);
@@ -79,7 +79,7 @@ final class ConfFile {
 
     private void include(String how, String value, Path from, int depth, Place place) {
         if (depth >= DEEPEST_INCLUDE) {
-            throw new ConfigProblem(place + ": includes are nested deeper than " + DEEPEST_INCLUDE);
+            throw new ConfigProblem(place + ": includes are nested more deeply than the maximum of " + DEEPEST_INCLUDE);
         }
         Path target = from.toAbsolutePath().resolveSibling(value);
         if (how.equals("include_dir")) {
@@ -96,7 +96,7 @@ final class ConfFile {
                     .sorted()
                     .toList();
         } catch (IOException | UncheckedIOException e) {
-            throw new ConfigProblem(place + ": include_dir '" + directory + "' cannot be read");
+            throw new ConfigProblem(place + ": cannot read include_dir '" + directory + "'");
         }
     }
 }

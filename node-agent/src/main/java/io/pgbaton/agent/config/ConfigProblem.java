@@ -1,6 +1,6 @@
 package io.pgbaton.agent.config;
 
-/// The configuration cannot be used; the message is one line that says where and why.
+/// Thrown when the configuration is invalid. The message is one line that gives the location and the reason.
 public final class ConfigProblem extends RuntimeException {
 
     public ConfigProblem(String message) {

@@ -14,8 +14,8 @@ import java.util.stream.Stream;
 /// [#toString] never shows the password.
 public record Conninfo(Map<String, String> keywords) {
 
-    /// `require_auth` of who does not say otherwise: whoever asks for a password gets proof that it is known, and
-    /// no more. Who needs none (a certificate, GSSAPI, `peer`, `trust`) asks for none.
+    /// The default `require_auth`: a password is only ever used with SCRAM, never sent in cleartext or as MD5.
+    /// Methods without a password (certificate, GSSAPI, `peer`, `trust`) still work.
     public static final String SCRAM_ONLY = "!password,!md5";
 
     private static final List<String> PLACE = List.of("host", "hostaddr", "port");
@@ -37,17 +37,17 @@ public record Conninfo(Map<String, String> keywords) {
         return Optional.ofNullable(keywords.get(keyword)).filter(value -> !value.isEmpty());
     }
 
-    /// The first host, by its address where that is said; a socket directory means this machine.
+    /// Returns the first host, preferring `hostaddr`. A socket directory is returned as `localhost`.
     public String host() {
         return first(get("hostaddr").or(() -> get("host")).orElse(""));
     }
 
-    /// By which libpq looks for a password: the name, also where an address is said beside it.
+    /// Returns the host that libpq uses for the password file lookup, preferring `host` over `hostaddr`.
     public String nameOfHost() {
         return first(get("host").or(() -> get("hostaddr")).orElse(""));
     }
 
-    /// Where it leads to, and nothing else of it; empty when that is no host name or address, or no port.
+    /// Returns only the host and port, or empty if either is invalid.
     public Optional<Conninfo> place() {
         Map<String, String> place = new LinkedHashMap<>();
         PLACE.forEach(keyword -> get(keyword).ifPresent(value -> place.put(keyword, value)));
@@ -60,7 +60,7 @@ public record Conninfo(Map<String, String> keywords) {
                 : Optional.empty();
     }
 
-    /// The same login at another server: all but the password, which a passfile has, is as here.
+    /// Returns these settings for another server. The password is omitted, because it comes from the password file.
     public Conninfo at(Conninfo place) {
         Map<String, String> there = new LinkedHashMap<>(place.keywords);
         keywords.forEach((keyword, value) -> {
@@ -77,7 +77,7 @@ public record Conninfo(Map<String, String> keywords) {
         return host.startsWith("/") || host.startsWith("@") || host.isEmpty() ? "localhost" : host;
     }
 
-    /// The first port; -1 for what is none.
+    /// Returns the first port, or -1 if it is invalid.
     public int port() {
         String ports = get("port").orElse("5432");
         int comma = ports.indexOf(',');
@@ -104,20 +104,20 @@ public record Conninfo(Map<String, String> keywords) {
         return new Conninfo(changed);
     }
 
-    /// Do both name the same server: the same host and port?
+    /// Returns whether both have the same host and port.
     public boolean reaches(Conninfo other) {
         return host().equals(other.host()) && port() == other.port();
     }
 
-    /// As libpq reads it back.
+    /// Formats this as a libpq keyword/value string.
     public String written() {
         return keywords.entrySet().stream()
                 .map(entry -> entry.getKey() + "=" + quoted(entry.getValue()))
                 .collect(Collectors.joining(" "));
     }
 
-    /// For PostgreSQL's own programs and receivers, whose libpq is of this major version or a later one: from 16 on
-    /// it can be told to give no password away, and before it does not know the keyword.
+    /// Formats this for PostgreSQL's programs and WAL receivers, whose libpq has at least this major version. libpq
+    /// supports `require_auth` from version 16 on, and rejects the keyword before that.
     public String writtenForLibpq(int major) {
         return major >= 16
                 ? with("require_auth", get("require_auth").orElse(SCRAM_ONLY)).written()
@@ -150,7 +150,7 @@ public record Conninfo(Map<String, String> keywords) {
         if (query >= 0) {
             for (String pair : rest.substring(query + 1).split("&", -1)) {
                 String[] both = pair.split("=", 2);
-                // JDBC's word for it, which libpq understands
+                // JDBC's spelling, which libpq also accepts.
                 boolean ssl = both[0].equals("ssl") && both.length > 1 && both[1].equals("true");
                 put(keywords, ssl ? "sslmode" : both[0], ssl ? "require" : both.length > 1 ? both[1] : "");
             }
@@ -173,7 +173,8 @@ public record Conninfo(Map<String, String> keywords) {
         }
     }
 
-    /// Reads `keyword = value` pairs; a value in single quotes may hold blanks, a backslash escapes.
+    /// Parses `keyword = value` pairs. A single-quoted value may contain spaces, and a backslash escapes the next
+    /// character.
     private static final class KeywordReader {
         private final String text;
         private int at;
@@ -188,7 +189,7 @@ public record Conninfo(Map<String, String> keywords) {
             while (at < text.length()) {
                 int equals = text.indexOf('=', at);
                 if (equals < 0) {
-                    throw new IllegalArgumentException("keyword=value expected, or a postgresql:// address");
+                    throw new IllegalArgumentException("expected keyword=value or a postgresql:// URI");
                 }
                 String keyword = text.substring(at, equals).strip();
                 at = equals + 1;

@@ -13,11 +13,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// What of libpq's connection string a node may say of its own server. Agents read it with another driver,
-/// other servers with libpq, so both have to mean the same by it: what they would not is refused by its name.
+/// Validates a node's `conninfo`. Agents use it with the JDBC driver and other servers use it with libpq, so any
+/// keyword that the two would interpret differently is rejected by name.
 final class ConninfoRules {
 
-    /// The driver keeps them as libpq does, or has them from the agent.
+    /// Keywords that the driver handles like libpq, or that the agent implements for it.
     private static final Set<String> UNDERSTOOD = Set.of(
             "host",
             "hostaddr",
@@ -35,7 +35,7 @@ final class ConninfoRules {
 
     private static final String METHOD = "(password|md5|gss|sspi|scram-sha-256|none)";
 
-    /// The same, where both know the same words.
+    /// Supported keywords with the values that both libpq and the driver accept.
     private static final Map<String, String> WORDS = Map.of(
             "channel_binding", "disable|prefer|require",
             "gssencmode", "disable|prefer|require",
@@ -43,7 +43,7 @@ final class ConninfoRules {
             "sslmode", "disable|allow|prefer|require|verify-ca|verify-full",
             "sslnegotiation", "postgres|direct");
 
-    /// How long and how often only: libpq keeps them where servers stream; the agent has deadlines of its own.
+    /// Timeouts and similar options. libpq applies them to streaming, and the agent uses its own timeouts.
     private static final Set<String> OF_LIBPQ = Set.of(
             "application_name",
             "fallback_application_name",
@@ -57,11 +57,11 @@ final class ConninfoRules {
             "sslcompression",
             "sslsni");
 
-    /// These say nothing when they say this.
+    /// Keywords that are accepted only with the value that has no effect.
     private static final Map<String, String> ONLY =
             Map.of("target_session_attrs", "any", "load_balance_hosts", "disable", "replication", "false");
 
-    /// They ask for more than the agent's own connections could keep.
+    /// Requirements that the agent's own connections cannot enforce.
     private static final Set<String> STRICTER = Set.of(
             "gssdelegation",
             "gsslib",
@@ -76,12 +76,13 @@ final class ConninfoRules {
 
     private ConninfoRules() {}
 
-    /// What is wrong with it, without any value that could be a secret; empty when nothing is.
+    /// Returns the first problem, or empty if there is none. The message never contains a value that could be a
+    /// secret.
     static Optional<String> problem(Conninfo conninfo) {
         return ofLogin(conninfo).or(() -> ofPlace(conninfo));
     }
 
-    /// The same of a witness, which has no server: how it logs in at the others'.
+    /// Validates only the login settings. This is all that applies to a witness, which has no server.
     static Optional<String> ofLogin(Conninfo conninfo) {
         return conninfo.keywords().entrySet().stream()
                 .map(entry -> problem(entry.getKey(), entry.getValue()))
@@ -90,9 +91,9 @@ final class ConninfoRules {
                 .or(() -> ofTls(conninfo));
     }
 
-    /// Whether `channel_binding=require` can be asked of this login. It refuses every server that asks for no proof
-    /// of a password, so nothing may speak for another way: a client's certificate, a method that is named, no
-    /// password.
+    /// Returns whether `channel_binding=require` can be added to this login. That option rejects any server that
+    /// does not use SCRAM, so there must be a password and no sign of another method, such as a client certificate
+    /// or `require_auth`.
     static boolean provesAPasswordInTls(Conninfo login, Optional<Path> passfile) {
         String mode = login.get("sslmode")
                 .orElse(
@@ -110,20 +111,21 @@ final class ConninfoRules {
                 && hasPassword(login, passfile);
     }
 
-    /// Before 16 libpq knows no `require_auth`, and tells the password to whoever asks for it in clear text.
+    /// Before version 16, libpq has no `require_auth` and sends the password to any server that requests it in
+    /// cleartext.
     static Optional<String> danger(Conninfo login, Optional<Path> passfile, Path dataDirectory) {
         boolean tells = login.get("channel_binding").filter("require"::equals).isEmpty()
                 && !CertificateHosts.isLoopback(login.host())
                 && linesOf(dataDirectory.resolve("PG_VERSION")).stream().anyMatch(major -> major.matches("1[0-5]"))
                 && hasPassword(login, passfile);
         return tells
-                ? Optional.of("PostgreSQL before 16 tells the password of " + login.user() + " to a false server that"
-                        + " asks for it in clear text: set peer_sslmode = 'verify-full' and peer_channel_binding ="
-                        + " 'require', or take the password out of the passfile where none is asked for")
+                ? Optional.of("PostgreSQL before version 16 would send the password of " + login.user() + " in cleartext to"
+                        + " a server that impersonates a node: set peer_sslmode = 'verify-full' and peer_channel_binding ="
+                        + " 'require', or remove the password from the password file if it is not needed")
                 : Optional.empty();
     }
 
-    /// Whether a line of the passfile that libpq would read is for this user.
+    /// Returns whether the password file that libpq would read has an entry for this user.
     private static boolean hasPassword(Conninfo login, Optional<Path> passfile) {
         Path file = passfile.or(() -> login.get("passfile").map(Path::of))
                 .or(() -> Optional.ofNullable(System.getenv("PGPASSFILE")).map(Path::of))
@@ -152,12 +154,12 @@ final class ConninfoRules {
             return Optional.empty();
         }
         if (value.chars().anyMatch(c -> c < ' ')) {
-            return Optional.of(keyword + ": control characters are not possible here");
+            return Optional.of(keyword + ": control characters are not allowed");
         }
         if (keyword.equals("port")) {
             return Endpoints.port(value).isPresent()
                     ? Optional.empty()
-                    : Optional.of("port=" + value + ": one port from 1 to 65535 is expected");
+                    : Optional.of("port=" + value + ": expected a single port from 1 to 65535");
         }
         if (UNDERSTOOD.contains(keyword)) {
             return Optional.empty();
@@ -166,14 +168,14 @@ final class ConninfoRules {
             return value.matches(WORDS.get(keyword))
                     ? Optional.empty()
                     : Optional.of(
-                            keyword + "=" + ConfLine.shortened(value) + " is nothing that libpq and the agent know");
+                            keyword + "=" + ConfLine.shortened(value) + " is not a value that both libpq and the agent support");
         }
         String only = ONLY.get(keyword);
         if (only != null) {
             return value.equals(only)
                     ? Optional.empty()
-                    : Optional.of(keyword + "=" + value + ": it names this node's one server, whatever its role: leave "
-                            + keyword + " out");
+                    : Optional.of(keyword + "=" + value + ": conninfo must connect to this node's server in any role; remove "
+                            + keyword);
         }
         return Optional.of(refused(keyword));
     }
@@ -181,15 +183,15 @@ final class ConninfoRules {
     private static String refused(String keyword) {
         return switch (keyword) {
             case "service", "servicefile" ->
-                keyword + " is not read here: write what the service stands for, host=... port=... user=...";
+                keyword + " is not supported: specify the connection directly with host=... port=... user=...";
             case "sslpassword" ->
-                "sslpassword would stand in the process list: write the key without it (openssl pkcs8 -topk8 -nodes),"
-                        + " for the server's user alone to read";
+                "sslpassword would be visible in the process list: store the key unencrypted (openssl pkcs8 -topk8 -nodes)"
+                        + " and make it readable only by the PostgreSQL user";
             default ->
                 STRICTER.contains(keyword)
-                        ? keyword + " cannot be kept by the agent's own connections: leave it out, and ask for it in"
+                        ? keyword + " is not supported by the agent's connections: remove it, and enforce the requirement in"
                                 + " pg_hba.conf or postgresql.conf"
-                        : keyword + " is no keyword of libpq's connection strings";
+                        : keyword + " is not a libpq connection keyword";
         };
     }
 
@@ -198,27 +200,27 @@ final class ConninfoRules {
         String address = conninfo.get("hostaddr").orElse("");
         if (host.contains(",") || address.contains(",")) {
             return Optional.of((host.contains(",") ? "host" : "hostaddr")
-                    + " names several: it is to name this node's own server, and no other");
+                    + " lists several hosts: specify only this node's server");
         }
         if (host.startsWith("/") || host.startsWith("@")) {
             return Optional.of("host=" + host
-                    + " is a socket of this host: give the address by which every node reaches this server");
+                    + " is a Unix-domain socket: specify the address that all nodes use for this server");
         }
         if (host.isEmpty() && address.isEmpty()) {
-            return Optional.of("host is missing: the address by which every node reaches this server");
+            return Optional.of("host is missing: specify the address that all nodes use for this server");
         }
         if (conninfo.place().isEmpty()) {
             return Optional.of("host=" + ConfLine.shortened(host.isEmpty() ? address : host)
-                    + ": a host name or an address is expected, IPv6 without brackets");
+                    + ": expected a host name or an IP address (IPv6 without brackets)");
         }
         if (!address.isEmpty() && !isNumeric(address)) {
             return Optional.of(
-                    "hostaddr=" + ConfLine.shortened(address) + " is no numeric address: a name belongs into host");
+                    "hostaddr=" + ConfLine.shortened(address) + " is not a numeric address: use host for a host name");
         }
         boolean byName = conninfo.get("sslmode").filter("verify-full"::equals).isPresent();
         return byName && !host.isEmpty() && !address.isEmpty()
-                ? Optional.of("hostaddr beside host and sslmode=verify-full: leave hostaddr out, the certificate is of"
-                        + " the host")
+                ? Optional.of("hostaddr cannot be combined with host and sslmode=verify-full: remove hostaddr, because"
+                        + " the certificate is verified against host")
                 : Optional.empty();
     }
 
@@ -234,15 +236,15 @@ final class ConninfoRules {
         boolean system =
                 conninfo.get("sslrootcert").filter(SystemRoots.KEYWORD::equals).isPresent();
         String mode = conninfo.get("sslmode").orElse("verify-full");
-        // libpq looks at the list whenever it looks at certificates, the agent's driver only then
+        // libpq checks the CRL whenever it verifies certificates, but the agent's driver only with verify-full.
         boolean unheeded = conninfo.get("sslcrl").isPresent()
                 && !List.of("verify-full", "disable")
                         .contains(system ? mode : conninfo.get("sslmode").orElse("prefer"));
         if (unheeded) {
-            return Optional.of("sslcrl goes with sslmode=verify-full");
+            return Optional.of("sslcrl requires sslmode=verify-full");
         }
         return system && !mode.equals("verify-full")
-                ? Optional.of("sslmode=" + mode + " with sslrootcert=system, which is for verify-full alone")
+                ? Optional.of("sslmode=" + mode + " cannot be used with sslrootcert=system, which requires verify-full")
                 : conninfo.get("sslkey")
                         .flatMap(key -> new ClientKey(Path.of(key)).problem())
                         .map(problem -> "sslkey: " + problem);

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Addresses as they are written in a configuration: `host:port`, `[2001:db8::1]:port`, `http://host:port`.
+/// Parses the addresses in a configuration: `host:port`, `[2001:db8::1]:port` and `http://host:port`.
 final class Endpoints {
 
     private static final int HIGHEST_PORT = 65535;
@@ -15,16 +15,16 @@ final class Endpoints {
 
     private Endpoints() {}
 
-    /// One place; `host` is without brackets.
+    /// A host, without brackets, and a port.
     record Endpoint(String host, int port) {
 
-        /// As it stands in a URL, or before a port.
+        /// Returns the host as written in a URL or before a port.
         String written() {
             return host.contains(":") ? "[" + host + "]" : host;
         }
 
-        /// To listen on: `*` is every address, as in PostgreSQL's `listen_addresses`, and a name that nothing
-        /// resolves.
+        /// Replaces `*` with the wildcard address. It means all addresses, as in PostgreSQL's `listen_addresses`,
+        /// but does not resolve as a name.
         Endpoint toListenOn() {
             return host.equals("*") ? new Endpoint(ANY, port) : this;
         }
@@ -39,7 +39,7 @@ final class Endpoints {
         boolean bracketed = place.startsWith("[") && place.endsWith("]");
         String host = bracketed ? place.substring(1, place.length() - 1) : place;
         boolean plain = !host.isEmpty() && host.chars().noneMatch(Endpoints::isForbidden);
-        // more than one colon is an IPv6 address, whose end only brackets show
+        // A host that contains a colon is an IPv6 address and must be in brackets.
         return plain && host.contains(":") == bracketed
                 ? port(text.substring(colon + 1)).map(port -> new Endpoint(host, port))
                 : Optional.empty();
@@ -49,7 +49,7 @@ final class Endpoints {
         return Character.isWhitespace(c) || c == '[' || c == ']' || c == ',' || c == '/' || c == '@';
     }
 
-    /// 1 to 65535, in digits.
+    /// Parses a decimal port from 1 to 65535.
     static Optional<Integer> port(String text) {
         boolean digits = !text.isEmpty() && text.length() <= 5 && text.chars().allMatch(c -> c >= '0' && c <= '9');
         return digits
@@ -57,7 +57,7 @@ final class Endpoints {
                 : Optional.empty();
     }
 
-    /// A list with commas, as Kafka's clients read it; empty when one of them is none.
+    /// Normalizes a comma-separated list for Kafka's clients. Returns empty if any element is invalid.
     static Optional<String> endpoints(String list) {
         List<Optional<Endpoint>> all = Stream.of(list.split(",", -1))
                 .map(String::strip)

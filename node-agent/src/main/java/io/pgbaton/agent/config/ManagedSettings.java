@@ -4,11 +4,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/// The settings of PostgreSQL that are the agent's to say, or that no server beside an agent may have.
+/// The PostgreSQL settings that the agent controls, or that a managed server must not have.
 public final class ManagedSettings {
 
-    /// A server that starts stops replaying there. Every start is a standby's here (rule L5), so none of them
-    /// may ever be set.
+    /// Recovery stops at these targets. A managed server always starts as a standby (rule L5), so none of them may
+    /// be set.
     public static final List<String> TARGETS = List.of(
             "recovery_target",
             "recovery_target_lsn",
@@ -29,7 +29,8 @@ public final class ManagedSettings {
 
     private ManagedSettings() {}
 
-    /// One of them in the server's command line, which wins over every file.
+    /// Returns a managed setting found in the server's command-line options, which override all configuration
+    /// files.
     static Optional<String> amongOptions(String options) {
         String text = options.toLowerCase(Locale.ROOT).replace('-', '_');
         return java.util.stream.Stream.concat(TARGETS.stream(), OTHERS.stream())
@@ -37,7 +38,7 @@ public final class ManagedSettings {
                 .findFirst();
     }
 
-    /// `-c name=` or `--name=`, which may have `-` for `_`.
+    /// Matches `-c name=` and `--name=`, where the name may use `-` instead of `_`.
     private static boolean isSet(String text, String name) {
         int at = text.indexOf(name);
         while (at >= 0) {

@@ -17,16 +17,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// The part of an agent's configuration that is about others on the network: who they are, where they meet this
-/// agent, and how it proves itself to them. Without a proof it meets nobody from another host, unless it is
-/// told to.
+/// Reads the network settings: Kafka, listeners, advertised URLs and credentials. Without credentials, the agent
+/// does not communicate with other hosts unless `insecure` is set.
 final class NetworkSettingsReader {
 
     private static final String HTTP = "http_listen";
     private static final String PEERS = "peer_listen";
     private static final int HIGHEST_PORT = 65_535;
 
-    /// Of a login at another node's server, what `peer_...` may say otherwise than `conninfo`.
+    /// The `conninfo` keywords that a `peer_...` setting can override for connections to other nodes' servers.
     private static final List<String> AT_PEERS =
             List.of("sslmode", "sslrootcert", "sslcert", "sslkey", "sslcrl", "channel_binding");
 
@@ -48,7 +47,7 @@ final class NetworkSettingsReader {
         return insecure;
     }
 
-    /// With those of another node it would be heard by nobody.
+    /// Other components would reject an agent that uses another node's credentials.
     void requireOwn(AgentConfig.Node node) {
         credentials.map(own -> own.current().identity()).ifPresent(identity -> {
             if (!(identity instanceof Identity.Node(String _, ClusterId cluster, NodeId id))
@@ -56,7 +55,7 @@ final class NetworkSettingsReader {
                     || !id.equals(node.id())) {
                 throw settings.wrong(
                         "credentials",
-                        "those of node " + node.id() + " of cluster " + node.cluster() + ", and they are of "
+                        "expected the credentials of node " + node.id() + " of cluster " + node.cluster() + ", but they belong to "
                                 + identity.uri());
             }
         });
@@ -66,11 +65,11 @@ final class NetworkSettingsReader {
         String bootstrap = settings.required("bus", "Kafka's bootstrap servers, host:port[,host:port]");
         String brokers = Endpoints.endpoints(bootstrap)
                 .orElseThrow(() -> settings.wrong(
-                        "bus", "host:port[,host:port], an IPv6 address in brackets, ports from 1 to 65535"));
+                        "bus", "expected host:port[,host:port], with IPv6 addresses in brackets and ports from 1 to 65535"));
         BusAddress kafka = new BusAddress(brokers, settings.kafkaSecurity(credentials), records());
         if (!insecure) {
             kafka.warning(SettingsReader.KAFKA).ifPresent(warning -> {
-                throw new ConfigProblem(settings.place("bus") + warning + "; insecure = yes starts without");
+                throw new ConfigProblem(settings.place("bus") + warning + "; or set insecure = yes to start anyway");
             });
         }
         String url = url("advertised_url", scheme() + http());
@@ -81,8 +80,8 @@ final class NetworkSettingsReader {
         if (!peerUrl.startsWith(scheme())) {
             throw settings.wrong(
                     "advertised_peer_url",
-                    "it has to begin with " + scheme() + ", since this agent has "
-                            + (credentials.isPresent() ? "credentials" : "none"));
+                    "must start with " + scheme() + ", because this agent has "
+                            + (credentials.isPresent() ? "credentials" : "no credentials"));
         }
         return new AgentConfig.Bus(kafka, url, peerUrl);
     }
@@ -90,7 +89,7 @@ final class NetworkSettingsReader {
     private String url(String name, String otherwise) {
         String url = settings.text(name, otherwise);
         if (!Endpoints.isUrl(url)) {
-            throw settings.wrong(name, "http://host:port, an IPv6 address in brackets, a port from 1 to 65535");
+            throw settings.wrong(name, "expected http://host:port, with an IPv6 address in brackets and a port from 1 to 65535");
         }
         return url;
     }
@@ -104,7 +103,7 @@ final class NetworkSettingsReader {
             SignatureRules rules = SignatureRules.parse(settings.text("signatures", "require"));
             return credentials.map(own -> SignedRecords.of(own, rules));
         } catch (IllegalArgumentException e) {
-            throw settings.wrong("signatures", "off, warn or require");
+            throw settings.wrong("signatures", "expected off, warn or require");
         }
     }
 
@@ -123,12 +122,12 @@ final class NetworkSettingsReader {
                 .map(Endpoints.Endpoint::toListenOn)
                 .map(place -> new AgentConfig.Listen(place.written(), place.port()))
                 .orElseThrow(() ->
-                        settings.wrong(name, "address:port, an IPv6 address in brackets, a port from 1 to 65535"));
+                        settings.wrong(name, "expected address:port, with an IPv6 address in brackets and a port from 1 to 65535"));
         if (credentials.isEmpty() && !insecure && !listen.isLoopback()) {
             throw settings.wrong(
                     name,
-                    "other hosts reach this agent there, and it has no credentials: pgbaton node enrol makes them;"
-                            + " insecure = yes starts without");
+                    "other hosts can reach this address, but the agent has no credentials: create them with pgbaton node enrol,"
+                            + " or set insecure = yes to start anyway");
         }
         return listen;
     }
@@ -136,15 +135,15 @@ final class NetworkSettingsReader {
     ClusterSecret secret() {
         String secret = settings.text("cluster_secret", "");
         if (!secret.isEmpty() && secret.length() < ClusterSecret.SHORTEST) {
-            // its text is never shown
-            throw new ConfigProblem("cluster_secret: at least " + ClusterSecret.SHORTEST
-                    + " characters, the same on every node of the cluster");
+            // Never show the value.
+            throw new ConfigProblem("cluster_secret: must have at least " + ClusterSecret.SHORTEST
+                    + " characters and be the same on every node of the cluster");
         }
         return new ClusterSecret(secret);
     }
 
-    /// How this node logs in at the others' servers: as at its own, but for what `peer_...` says. With
-    /// credentials it does so by TLS with the fleet's certificates, unless something else is said of TLS.
+    /// Returns the login settings for other nodes' servers: `conninfo` with the `peer_...` overrides. With
+    /// credentials and no explicit `sslmode`, it uses TLS with the fleet's certificates.
     Conninfo atPeers(Conninfo own) {
         Conninfo login = own;
         for (String keyword : AT_PEERS) {
@@ -158,7 +157,7 @@ final class NetworkSettingsReader {
             login = login.with("channel_binding", login.get("channel_binding").orElse("require"));
         }
         ConninfoRules.ofLogin(login).ifPresent(problem -> {
-            throw new ConfigProblem("conninfo with peer_...: " + problem);
+            throw new ConfigProblem("conninfo with the peer_... settings applied: " + problem);
         });
         return login;
     }
@@ -166,7 +165,7 @@ final class NetworkSettingsReader {
     private static Conninfo inFleet(Conninfo login, CredentialsFolder folder) {
         Map<String, String> all = new LinkedHashMap<>(login.keywords());
         all.values().removeIf(String::isEmpty);
-        // who trusts another authority has certificates of his own
+        // A node that trusts a different CA also has its own certificates.
         if (!all.containsKey("sslrootcert")) {
             all.put("sslrootcert", folder.authorities().toString());
             all.putIfAbsent("sslcrl", folder.revoked().toString());
@@ -178,25 +177,25 @@ final class NetworkSettingsReader {
         return new Conninfo(all);
     }
 
-    /// What is odd about it, one line each.
+    /// Returns the warnings about these settings, one line each.
     List<String> warnings(AgentConfig config) {
         List<String> warnings = new ArrayList<>();
         boolean certified = credentials.isPresent();
         if (!certified && !config.local().secret().isSet() && !peers().isLoopback()) {
-            warnings.add("neither credentials nor cluster_secret is set and peer_listen is on the network: this node"
-                    + " grants no primary its lease, so an outage of Kafka stops the primary; set them on every node of"
-                    + " the cluster");
+            warnings.add("peer_listen is reachable from the network, but neither credentials nor cluster_secret is set."
+                    + " This node cannot grant the primary's lease, so a Kafka outage stops the primary. Set one of them on"
+                    + " every node of the cluster.");
         }
         warnings.addAll(config.dangers());
         String url = config.bus().advertisedUrl();
         if (http().isAny() && settings.text("advertised_url").isEmpty()) {
-            warnings.add("http_listen is every address of this host and advertised_url is not set: set it to the one by"
-                    + " which others reach this agent, such as " + scheme() + "10.0.0.11:"
+            warnings.add("http_listen is a wildcard address and advertised_url is not set. Set advertised_url to the URL"
+                    + " that other hosts use for this agent, such as " + scheme() + "10.0.0.11:"
                     + http().port());
         }
         if (certified && !url.startsWith(scheme())) {
-            warnings.add("advertised_url is " + url + ", and this agent speaks TLS there: nobody reaches it unless"
-                    + " something before it does so too; write " + scheme());
+            warnings.add("advertised_url is " + url + ", but this agent uses TLS. Clients cannot connect unless a proxy"
+                    + " adds TLS. Change the scheme to " + scheme());
         }
         return warnings;
     }

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// A node's repmgr.conf: what repmgr itself requires is there, and everything is as it was written.
+/// A node's repmgr.conf, with its values as written. The settings that repmgr requires are present.
 public record RepmgrFile(Path file, Map<String, String> settings) {
 
     public RepmgrFile {
@@ -21,7 +21,7 @@ public record RepmgrFile(Path file, Map<String, String> settings) {
         SettingsReader settings = new SettingsReader(entries);
         settings.requiredNumber("node_id", 1);
         for (String name : List.of("node_name", "conninfo", "data_directory")) {
-            settings.required(name, "repmgr requires it: is " + file + " a repmgr.conf?");
+            settings.required(name, "repmgr requires this setting; check that " + file + " is a repmgr.conf");
         }
         RepmgrFile read = new RepmgrFile(file, written);
         read.conninfo();
@@ -43,13 +43,13 @@ public record RepmgrFile(Path file, Map<String, String> settings) {
                 return conninfo;
             }
         } catch (IllegalArgumentException e) {
-            // never shown: the text may hold a password
+            // Do not show the value, which may contain a password.
         }
         throw new ConfigProblem(
-                file + ": conninfo: a libpq connection string is expected: keyword=value pairs or postgresql://");
+                file + ": conninfo: expected a libpq connection string (keyword=value pairs or a postgresql:// URI)");
     }
 
-    /// What an agent would not read as libpq does, and refuses; empty when there is none.
+    /// Returns why an agent would reject this `conninfo`, or empty if it is acceptable.
     public Optional<String> conninfoProblem() {
         return ConninfoRules.problem(conninfo());
     }

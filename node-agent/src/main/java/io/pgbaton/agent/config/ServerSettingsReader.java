@@ -7,8 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// The part of an agent's configuration that is about its PostgreSQL server: where it is, how it is copied and
-/// follows, and the pooler before it.
+/// Reads the settings for the PostgreSQL server: its location, cloning, replication and PgBouncer.
 final class ServerSettingsReader {
 
     private final SettingsReader settings;
@@ -28,22 +27,22 @@ final class ServerSettingsReader {
         Path data = Path.of(
                 node.witness() ? "/nonexistent" : settings.required("data_directory", "the server's data directory"));
         if (!data.isAbsolute()) {
-            throw settings.wrong("data_directory", "an absolute path");
+            throw settings.wrong("data_directory", "expected an absolute path");
         }
         String options = settings.text("pg_ctl_options", "");
         ManagedSettings.amongOptions(options).ifPresent(name -> {
             throw new ConfigProblem(settings.place("pg_ctl_options") + "pg_ctl_options: " + name
-                    + " on the command line would win over what the agent sets: take it out");
+                    + " on the command line would override the value that the agent sets: remove it");
         });
         Optional<Path> binaries = settings.text("pg_bindir").map(Path::of);
         return new AgentConfig.Server(data.normalize(), binaries, options, replication, pooler());
     }
 
-    /// A number without a unit is PostgreSQL's: milliseconds.
+    /// As in PostgreSQL, a number without a unit means milliseconds.
     private Optional<String> applyDelay() {
         Optional<String> delay = settings.text("recovery_min_apply_delay");
         if (delay.isPresent() && !delay.get().matches("\\d{1,9}\\s*(ms|s|min|h|d)?")) {
-            throw settings.wrong("recovery_min_apply_delay", "a duration of PostgreSQL's, such as 30min or 1h");
+            throw settings.wrong("recovery_min_apply_delay", "expected a PostgreSQL duration, such as 30min or 1h");
         }
         return delay;
     }
@@ -55,7 +54,7 @@ final class ServerSettingsReader {
                 .orElse(new String[0])) {
             String[] sides = pair.strip().split("=", -1);
             if (sides.length != 2 || !sides[0].startsWith("/") || !sides[1].startsWith("/")) {
-                throw settings.wrong("tablespace_mapping", "OLD=NEW[,OLD=NEW], absolute paths");
+                throw settings.wrong("tablespace_mapping", "expected OLD=NEW[,OLD=NEW] with absolute paths");
             }
             places.put(Path.of(sides[0]).normalize(), Path.of(sides[1]).normalize());
         }
@@ -67,8 +66,8 @@ final class ServerSettingsReader {
                 backups(CloneOptions.Tool.PGBACKREST, "pgbackrest_stanza", "pgbackrest_config");
         Optional<AgentConfig.Backups> barman = backups(CloneOptions.Tool.BARMAN, "barman_server", "barman_config");
         if (pgbackrest.isPresent() && barman.isPresent()) {
-            throw new ConfigProblem("pgbackrest_stanza and barman_server are both set: a clone is restored from one"
-                    + " of them, so take one out");
+            throw new ConfigProblem("pgbackrest_stanza and barman_server are both set, but clones can use only one"
+                    + " backup tool: remove one of them");
         }
         return pgbackrest.or(() -> barman);
     }
@@ -77,17 +76,17 @@ final class ServerSettingsReader {
         Optional<String> name = settings.text(nameSetting);
         Optional<Path> file = settings.text(fileSetting).map(Path::of);
         if (file.isPresent() && name.isEmpty()) {
-            throw settings.wrong(fileSetting, "set together with " + nameSetting);
+            throw settings.wrong(fileSetting, "must be set together with " + nameSetting);
         }
         if (file.filter(path -> !path.isAbsolute()).isPresent()) {
-            throw settings.wrong(fileSetting, "an absolute path");
+            throw settings.wrong(fileSetting, "expected an absolute path");
         }
-        // it is written into restore_command, which a shell reads
+        // The value ends up in restore_command, which a shell interprets.
         if (name.filter(text -> !text.matches("[A-Za-z0-9_][A-Za-z0-9_.-]*")).isPresent()) {
-            throw settings.wrong(nameSetting, "a name of letters, digits, _, . and -");
+            throw settings.wrong(nameSetting, "expected a name of letters, digits, _, . and -");
         }
         if (file.filter(path -> !path.toString().matches("[A-Za-z0-9_./-]+")).isPresent()) {
-            throw settings.wrong(fileSetting, "a path of letters, digits, _, ., / and -");
+            throw settings.wrong(fileSetting, "expected a path of letters, digits, _, ., / and -");
         }
         return name.map(text -> new AgentConfig.Backups(tool, text, file));
     }
@@ -96,8 +95,8 @@ final class ServerSettingsReader {
         try {
             return Conninfo.parse(text);
         } catch (IllegalArgumentException e) {
-            // never shown: the text may hold a password
-            throw new ConfigProblem("pgbouncer: a libpq connection string of its admin console is expected");
+            // Do not show the value, which may contain a password.
+            throw new ConfigProblem("pgbouncer: expected a libpq connection string for the admin console");
         }
     }
 
@@ -109,12 +108,12 @@ final class ServerSettingsReader {
         Path file = Path.of(settings.required(
                 "pgbouncer_database_file", "the file with PgBouncer's [databases], which the agent writes"));
         if (!file.isAbsolute()) {
-            throw settings.wrong("pgbouncer_database_file", "an absolute path");
+            throw settings.wrong("pgbouncer_database_file", "expected an absolute path");
         }
-        List<String> databases = List.of(settings.required("pgbouncer_databases", "the databases PgBouncer offers")
+        List<String> databases = List.of(settings.required("pgbouncer_databases", "the databases that PgBouncer serves")
                 .split("\\s*,\\s*"));
         if (!databases.stream().allMatch(name -> name.matches("[A-Za-z_][A-Za-z0-9_$]*"))) {
-            throw settings.wrong("pgbouncer_databases", "names of databases, with commas between them");
+            throw settings.wrong("pgbouncer_databases", "expected a comma-separated list of database names");
         }
         return Optional.of(new AgentConfig.Pooler(console(console.get()), file, databases));
     }

@@ -21,11 +21,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// The settings of one file, asked for by name and type. What is wrong is said with its place; names nobody asked
-/// for and nobody knows are warnings.
+/// Typed access to the settings of one file. Errors include the setting's location. Settings that are neither read
+/// nor known produce warnings.
 final class SettingsReader {
 
-    /// Stands before the names that are Kafka's own.
+    /// The prefix of settings that are passed to the Kafka client.
     static final String KAFKA = "kafka.";
 
     private static final Pattern DURATION = Pattern.compile("(\\d{1,9})\\s*(ms|s|min|h|d)?");
@@ -39,14 +39,14 @@ final class SettingsReader {
         read.forEach(entry -> entries.put(entry.name(), entry));
     }
 
-    /// Refuses a setting that stands twice: which of the two was meant is not ours to guess.
+    /// Rejects a setting that appears twice, instead of guessing which value was meant.
     static SettingsReader unambiguous(List<ConfFile.Entry> read) {
         Map<String, ConfFile.Place> places = new LinkedHashMap<>();
         for (ConfFile.Entry entry : read) {
             ConfFile.Place earlier = places.putIfAbsent(entry.name(), entry.place());
             if (earlier != null) {
-                throw new ConfigProblem(entry.place() + ": " + entry.name() + " is set already in " + earlier
-                        + ": take one of them out");
+                throw new ConfigProblem(entry.place() + ": " + entry.name() + " is already set in " + earlier
+                        + ": remove one of them");
             }
         }
         return new SettingsReader(read);
@@ -70,19 +70,19 @@ final class SettingsReader {
     }
 
     int requiredNumber(String name, int from) {
-        String value = required(name, "a whole number from " + from);
+        String value = required(name, "an integer of at least " + from);
         try {
             int number = Integer.parseInt(value);
             if (number >= from) {
                 return number;
             }
         } catch (NumberFormatException e) {
-            // told below, like a number that is too small
+            // Reported below, like a number that is too small.
         }
-        throw wrong(name, "a whole number from " + from);
+        throw wrong(name, "expected an integer of at least " + from);
     }
 
-    /// From 0 to `most`.
+    /// Reads a number from 0 to `max`.
     double fraction(String name, double otherwise, double most) {
         Optional<String> value = text(name);
         if (value.isEmpty()) {
@@ -94,9 +94,9 @@ final class SettingsReader {
                 return number;
             }
         } catch (NumberFormatException e) {
-            // told below, like a number that is out of range
+            // Reported below, like a number that is out of range.
         }
-        throw wrong(name, "a number from 0 to " + most + ", such as 0.01");
+        throw wrong(name, "expected a number from 0 to " + most + ", such as 0.01");
     }
 
     boolean yesNo(String name, boolean otherwise) {
@@ -107,7 +107,7 @@ final class SettingsReader {
         return switch (value.get()) {
             case "true", "on", "yes", "1", "t", "y" -> true;
             case "false", "off", "no", "0", "f", "n" -> false;
-            default -> throw wrong(name, "true or false");
+            default -> throw wrong(name, "expected true or false");
         };
     }
 
@@ -116,16 +116,16 @@ final class SettingsReader {
         return Arrays.stream(allowed)
                 .filter(value::equalsIgnoreCase)
                 .findFirst()
-                .orElseThrow(() -> wrong(name, "one of " + String.join(", ", allowed)));
+                .orElseThrow(() -> wrong(name, "expected one of " + String.join(", ", allowed)));
     }
 
-    /// A bare number counts seconds, as repmgr's timeouts do.
+    /// A number without a unit means seconds, as in repmgr's timeouts.
     Duration duration(String name, Duration otherwise, Duration from, Duration to) {
         Optional<String> value = text(name);
         if (value.isEmpty()) {
             return otherwise;
         }
-        String range = "a duration from " + written(from) + " to " + written(to) + ", such as 500ms, 3s or 2min";
+        String range = "expected a duration from " + written(from) + " to " + written(to) + ", such as 500ms, 3s or 2min";
         Matcher matcher = DURATION.matcher(value.get());
         if (!matcher.matches()) {
             throw wrong(name, range);
@@ -151,7 +151,7 @@ final class SettingsReader {
         return duration.toMillis() % 1000 == 0 ? duration.toSeconds() + "s" : duration.toMillis() + "ms";
     }
 
-    /// The folder that `pgbaton node enrol` made.
+    /// Loads the directory that `pgbaton node enrol` created.
     Optional<LiveCredentials> credentials() {
         try {
             return text("credentials").map(folder -> new LiveCredentials(new CredentialsFolder(Path.of(folder))));
@@ -160,7 +160,7 @@ final class SettingsReader {
         }
     }
 
-    /// What the file says by Kafka's names, else by its credentials.
+    /// Returns the security settings from the `kafka.` properties, falling back to the credentials.
     BusSecurity kafkaSecurity(Optional<LiveCredentials> credentials) {
         Map<String, String> named = new LinkedHashMap<>();
         entries.values().stream()
@@ -173,7 +173,7 @@ final class SettingsReader {
         }
     }
 
-    /// Says what `name` would have to be, and where it was written.
+    /// Returns an error with the setting's location, its value and what was expected.
     ConfigProblem wrong(String name, String expected) {
         ConfFile.Entry entry = entries.get(name);
         return entry == null
@@ -182,19 +182,19 @@ final class SettingsReader {
                         entry.place() + ": " + name + " = '" + ConfLine.shortened(entry.value()) + "': " + expected);
     }
 
-    /// Where it was written, to begin a sentence with; empty for what is not there.
+    /// Returns the setting's location as a message prefix, or an empty string if it is not set.
     String place(String name) {
         ConfFile.Entry entry = entries.get(name);
         return entry == null ? "" : entry.place() + ": ";
     }
 
-    /// One line for each setting that nobody has asked for until now and that is not among `others`, and for each
-    /// secret that everybody on this host reads.
+    /// Returns a warning for each setting that has not been read and is not in `others`, and for each secret in a
+    /// world-readable file.
     List<String> warnings(Set<String> others) {
         return entries.values().stream()
                 .flatMap(entry -> isKnown(entry.name(), others)
                         ? exposed(entry).stream()
-                        : Stream.of(entry.place() + ": " + entry.name() + " is not a setting of pgbaton: ignored"))
+                        : Stream.of(entry.place() + ": " + entry.name() + " is not a pgbaton setting and is ignored"))
                 .toList();
     }
 
@@ -207,7 +207,7 @@ final class SettingsReader {
                 && SECRET.matcher(entry.name() + "=" + entry.value()).find();
         return secret && FileModes.isOpenTo(entry.place().file(), Set.of(PosixFilePermission.OTHERS_READ))
                 ? Optional.of(entry.place() + ": " + entry.name()
-                        + " holds a secret, and every user of this host can read it:" + " chmod o-rwx "
+                        + " contains a secret, but the file is readable by all users: run chmod o-rwx "
                         + entry.place().file())
                 : Optional.empty();
     }

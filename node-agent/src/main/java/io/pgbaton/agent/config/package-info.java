@@ -1,4 +1,4 @@
-/// What the agent is told in its configuration file, in repmgr.conf's syntax, and libpq's connection strings.
+/// The agent's configuration file, in repmgr.conf syntax, and libpq connection strings.
 @NullMarked
 package io.pgbaton.agent.config;
 

@@ -26,25 +26,27 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
-/// From a backup, by the tool that made it. It is of this cluster and a part of its history, or it is refused.
+/// Clones from a backup, using the tool that created it. The backup must belong to this cluster and be part of its
+/// timeline history.
 record BackupRestore(
         BackupTool tool, Place place, UpstreamQuery.Identity upstream, Copier.Order order, PostgresPrograms programs)
         implements CopyMethod {
 
-    /// The tools open the directory that they fill. So they get one inside of the copy, which stays closed.
+    /// The tools reset the permissions of their target directory. They therefore get a subdirectory of the copy,
+    /// which stays sealed.
     private static final String INSIDE = "restored";
 
     private static final Duration ASKING = Duration.ofMinutes(5);
 
-    /// The backup, and where it goes in the end.
+    /// The backup and its final location.
     record Place(Backup backup, Path dataDirectory, Map<Path, Path> tablespaces) {}
 
-    /// Looks for the backup. Nothing is written.
+    /// Finds the latest backup. Writes nothing.
     static BackupRestore find(AgentConfig.Backups backups, Path dataDirectory, TargetLayout layout, Sources sources)
             throws IOException, SQLException {
         BackupTool tool = BackupTool.of(backups);
         if (ProgramLookup.find(tool.program()).isEmpty()) {
-            throw new IOException(tool.program() + " is not installed on this host (nor in the PATH of the agent):"
+            throw new IOException(tool.program() + " is not installed on this host or is not in the agent's PATH:"
                     + " install it, or clone with --from pg_basebackup");
         }
         Backup backup;
@@ -53,7 +55,7 @@ record BackupRestore(
         } catch (IOException | IllegalArgumentException e) {
             throw new IOException(
                     tool.program() + " has no backup of " + tool.what() + " to restore: " + e.getMessage()
-                            + "; take one, or clone with --from pg_basebackup",
+                            + "; take a backup, or clone with --from pg_basebackup",
                     e);
         }
         UpstreamQuery.Identity upstream =
@@ -71,7 +73,7 @@ record BackupRestore(
         return found;
     }
 
-    /// Who is asked before.
+    /// What [#find] needs to query the backup tool and the upstream.
     record Sources(Copier.Order order, UpstreamQuery upstreams, PostgresPrograms programs) {}
 
     private static String output(PostgresPrograms programs, List<String> command) throws IOException {
@@ -83,7 +85,7 @@ record BackupRestore(
         return String.join("\n", lines);
     }
 
-    /// Why it cannot become a standby of this upstream; empty when it can.
+    /// Returns why the backup cannot become a standby of this upstream, or empty if it can.
     static Optional<String> misfit(Backup backup, UpstreamQuery.Identity upstream, String name) {
         Optional<String> stranger =
                 backup.systemId().filter(id -> !id.equals(upstream.systemId())).map(id -> stranger(id, upstream, name));
@@ -92,15 +94,15 @@ record BackupRestore(
         }
         return upstream.history()
                 .divergence(backup.end().timeline(), backup.end().position())
-                .map(_ -> name + " ends at " + backup.end().position() + " of timeline "
-                        + backup.end().timeline() + ", which the server to follow, on timeline "
-                        + upstream.history().current() + ", has not been through: take a new backup, or clone with"
+                .map(_ -> name + " ends at " + backup.end().position() + " on timeline "
+                        + backup.end().timeline() + ", which is not in the history of the upstream (timeline "
+                        + upstream.history().current() + "): take a new backup, or clone with"
                         + " --from pg_basebackup");
     }
 
     private static String stranger(SystemId id, UpstreamQuery.Identity upstream, String name) {
-        return name + " is of database system " + id + ", the cluster is " + upstream.systemId()
-                + ": set pgbackrest_stanza or barman_server to this cluster's, or clone with --from pg_basebackup";
+        return name + " has system identifier " + id + ", but the cluster has " + upstream.systemId()
+                + ": point pgbackrest_stanza or barman_server to this cluster's backups, or clone with --from pg_basebackup";
     }
 
     private String name() {
@@ -122,22 +124,22 @@ record BackupRestore(
         if (verification.isPresent()) {
             PostgresPrograms.Ended verified = programs.run(ProgramLookup.found(verification.get()), patience);
             if (!verified.well()) {
-                return Outcome.failed(name() + " is not whole: " + ToolOutput.reason(verified.output()));
+                return Outcome.failed(name() + " failed verification: " + ToolOutput.reason(verified.output()));
             }
         }
         PostgresPrograms.Ended ended = restore(inside, patience);
         if (!ended.well()) {
-            return Outcome.failed(name() + " cannot be restored: " + ToolOutput.reason(ended.output()));
+            return Outcome.failed("failed to restore " + name() + ": " + ToolOutput.reason(ended.output()));
         }
         CopySeal.close(inside);
         tool.settle(inside);
         Optional<SystemId> found = new DataDirectory(inside).control().map(ControlFile::systemId);
         if (!found.equals(Optional.of(upstream.systemId()))) {
             return Outcome.failed(found.map(id -> stranger(id, upstream, name()))
-                    .orElse(name() + " has brought no control file: it is no server"));
+                    .orElse(name() + " contains no control file, so it is not a data directory"));
         }
         raise(inside, copy);
-        return Outcome.done(name() + " restored, to stream");
+        return Outcome.done("restored " + name());
     }
 
     private PostgresPrograms.Ended restore(Path inside, Duration patience) {
@@ -150,7 +152,8 @@ record BackupRestore(
         }
     }
 
-    /// Entry by entry, while the copy is sealed; by `PG_VERSION` it is known as a server's.
+    /// Moves the entries one by one while the copy is sealed. `PG_VERSION` goes last, because it marks a data
+    /// directory.
     private static void raise(Path inside, Path copy) throws IOException {
         for (Path entry : DirectoryTrees.entries(inside)) {
             if (!entry.endsWith("PG_VERSION")) {

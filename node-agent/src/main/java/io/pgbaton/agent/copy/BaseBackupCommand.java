@@ -7,12 +7,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// How `pg_basebackup` is called.
+/// Builds the `pg_basebackup` command line.
 record BaseBackupCommand(Copier.Order order, List<String> options, TargetLayout layout) {
 
     private static final String WALDIR = "--waldir";
 
-    /// What the operator asked for comes last: it goes before what is configured.
+    /// The operator's options come last, so that they override the configured ones.
     List<String> command(Path copy, SessionSettings settings, int libpq) {
         List<String> command = new ArrayList<>(List.of("pg_basebackup", "-D", copy.toString(), "-P", "-X", "stream"));
         command.addAll(List.of(
@@ -49,7 +49,7 @@ record BaseBackupCommand(Copier.Order order, List<String> options, TargetLayout 
         return others;
     }
 
-    /// Where the options put the log, if elsewhere than into the data directory.
+    /// Returns the WAL directory that the options specify, if any.
     static Optional<Path> waldir(List<String> options) {
         for (int i = 0; i < options.size(); i++) {
             if (options.get(i).startsWith(WALDIR + "=")) {

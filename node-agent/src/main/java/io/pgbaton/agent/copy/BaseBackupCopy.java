@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// From a running server, by `pg_basebackup`.
+/// Clones from a running server with `pg_basebackup`.
 record BaseBackupCopy(BaseBackupCommand backup, SessionSettings settings, PostgresPrograms programs)
         implements CopyMethod {
 
@@ -32,7 +32,7 @@ record BaseBackupCopy(BaseBackupCommand backup, SessionSettings settings, Postgr
         return Map.of();
     }
 
-    /// Empty when it went well.
+    /// Returns the failure, or empty on success.
     private Optional<Outcome> run(List<String> command, Duration patience) {
         CopyRate rate = new CopyRate();
         PostgresPrograms.Ended ended = programs.run(command, patience, line -> {

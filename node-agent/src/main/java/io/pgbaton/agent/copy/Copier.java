@@ -31,8 +31,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/// Fills the data directory with a copy of another server, or from a backup. At no moment does a directory that
-/// is not whole stand anywhere where it could be started.
+/// Fills the data directory from another server or from a backup. An incomplete directory is never in a place where
+/// it could be started.
 public final class Copier {
 
     private final AgentConfig.Cloning cloning;
@@ -53,18 +53,18 @@ public final class Copier {
         this.externalDirectories = new ExternalDirectories(config.local().stateDirectory());
     }
 
-    /// What to copy, how, what to keep of the old directory, and who hears of the progress.
+    /// The source, the options, the files to preserve from the old directory, and the progress listener.
     public record Order(Source source, CloneOptions options, PreservedFiles kept, Consumer<Copying> progress) {}
 
-    /// The same server for queries and for its log.
+    /// The source server's connection strings for queries and for streaming.
     public record Source(Conninfo server, Conninfo streaming) {}
 
-    /// In place of the data directory. Nothing is replaced before the copy is whole.
+    /// Replaces the data directory with a copy. Nothing is replaced until the copy is complete.
     public Outcome take(Order order, Duration patience) {
         try {
             CopySite site = CopySite.of(directory.path());
             if (!directory.isEmpty() && !directory.hasServer() && !isHalfCopy(directory)) {
-                return Outcome.failed(directory.path() + " is neither empty nor a server's: empty it");
+                return Outcome.failed(directory.path() + " is neither empty nor a PostgreSQL data directory: empty it first");
             }
             OrphanedPrograms.end(site.copy());
             Optional<String> obstacle = obstacle(order.source().server());
@@ -87,7 +87,7 @@ public final class Copier {
                 }
                 complete(site, order, external, method, layout);
             } catch (IOException | UncheckedIOException e) {
-                // the next one would find no room beside it
+                // Otherwise the next attempt might run out of disk space.
                 discard(site);
                 throw e;
             }
@@ -95,14 +95,14 @@ public final class Copier {
             site.putInPlace();
             return made;
         } catch (SQLException e) {
-            return Outcome.failed("the server to copy does not say what it consists of: " + e.getMessage());
+            return Outcome.failed("cannot query the source server's files and tablespaces: " + e.getMessage());
         } catch (IOException | UncheckedIOException e) {
-            return Outcome.failed("the copy cannot be made: " + e.getMessage());
+            return Outcome.failed("cannot create the copy: " + e.getMessage());
         }
     }
 
     private void discard(CopySite site) throws IOException {
-        // the part of pg_basebackup that fetches the log outlives the one that was killed, as rsync does Barman
+        // pg_basebackup's WAL streaming child outlives a killed parent, as does Barman's rsync.
         OrphanedPrograms.end(site.copy());
         site.clear();
         externalDirectories.clear();
@@ -126,7 +126,7 @@ public final class Copier {
         externalDirectories.done();
     }
 
-    /// From here on the server that stood here is none any more.
+    /// From this point on, the old server cannot be started.
     private void settle(TargetLayout layout, CopySite site) throws IOException {
         if (directory.hasServer() && layout.all().stream().anyMatch(TargetDirectory::occupied)) {
             CopySeal.close(directory.path());
@@ -140,8 +140,7 @@ public final class Copier {
         return TargetLayout.plan(spaces.places(), cloning.tablespaces(), waldir, old);
     }
 
-    /// Why a copy of `source` does not fit here, in one line; empty when it does, or when the sizes cannot be
-    /// known.
+    /// Returns why a copy of `source` does not fit on this host, or empty if it fits or the sizes are unknown.
     public Optional<String> obstacle(Conninfo source) throws SQLException, IOException {
         SourceFiles.Spaces spaces = files.spaces(source);
         TargetLayout layout = layout(spaces);
@@ -163,7 +162,7 @@ public final class Copier {
                         files.configuration(order.source().server()), where));
     }
 
-    /// What the order names, else what is configured.
+    /// Returns the requested method, or the configured one by default.
     private CopyMethod method(Order order, TargetLayout layout) throws IOException, SQLException {
         CloneOptions.Tool configured =
                 cloning.backups().map(AgentConfig.Backups::tool).orElse(CloneOptions.Tool.PG_BASEBACKUP);
@@ -174,7 +173,7 @@ public final class Copier {
             return new BaseBackupCopy(backup, files.settings(), programs);
         }
         if (wanted != configured) {
-            throw new IOException("agent.conf names no backups of " + wanted.program() + ": set "
+            throw new IOException("agent.conf has no backup configuration for " + wanted.program() + ": set "
                     + (wanted == CloneOptions.Tool.BARMAN ? "barman_server" : "pgbackrest_stanza")
                     + ", or clone with --from " + configured.program());
         }
@@ -185,7 +184,7 @@ public final class Copier {
                 new BackupRestore.Sources(order, new UpstreamQuery(sessions), programs));
     }
 
-    /// A `restore_command` of the server's own stays: it was set on purpose, and reaches the same log.
+    /// Keeps an existing `restore_command`, which was set deliberately and reaches the same WAL.
     private void lend(DataDirectory copy, Map<String, String> settings) throws IOException {
         if (!settings.isEmpty()
                 && copy.autoConf().get("restore_command").orElse("").isEmpty()) {
@@ -194,14 +193,14 @@ public final class Copier {
         }
     }
 
-    /// What an agent left that ended in the middle of a copy.
+    /// What an agent that stopped during a clone left behind.
     public enum Found {
         NOTHING,
         HALF,
         WHOLE
     }
 
-    /// Removes half a copy, and puts a whole one in its place.
+    /// Removes a partial copy, or moves a complete one into place.
     public Found finish() throws IOException {
         CopySite site = CopySite.of(directory.path());
         OrphanedPrograms.end(site.copy());
@@ -215,7 +214,7 @@ public final class Copier {
         return half ? Found.HALF : Found.NOTHING;
     }
 
-    /// Not empty, and nobody's but ours: a copy was made inside of it.
+    /// Returns whether the directory contains the working directories of an interrupted clone.
     public static boolean isHalfCopy(DataDirectory directory) {
         return directory.path().resolve(CopySite.COPY).toFile().isDirectory()
                 || directory.path().resolve(CopySite.REPLACED).toFile().isDirectory();

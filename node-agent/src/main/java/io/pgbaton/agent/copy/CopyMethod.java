@@ -8,15 +8,15 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
-/// A way to fill a copy.
+/// A way of producing a copy of the data directory.
 interface CopyMethod {
 
-    /// What it fills outside of the copy.
+    /// Returns the directories that this method fills outside the copy.
     List<Path> beside() throws SQLException, IOException;
 
-    /// Done when the copy is whole.
+    /// Produces the copy. Succeeds only if it is complete.
     Outcome into(Path copy, Duration patience) throws IOException;
 
-    /// What the server needs besides until it streams.
+    /// Returns the extra settings that the server needs until it streams.
     Map<String, String> untilItStreams();
 }

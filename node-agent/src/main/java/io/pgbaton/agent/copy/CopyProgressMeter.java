@@ -13,13 +13,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/// The progress of a program that tells none: by the size of what it fills. It also closes that again, which such a
-/// program has opened.
+/// Measures the progress of a program that reports none, from the size of its target directories. It also reseals
+/// the target, whose permissions such programs reset.
 final class CopyProgressMeter implements AutoCloseable {
 
     private static final Duration SHORTEST = Duration.ofMillis(500);
 
-    /// Looking through many files takes a while: at most a tenth of the time goes into it.
+    /// Walking many files is slow, so it may take at most a tenth of the time.
     private static final int PAUSE_PER_LOOK = 9;
 
     private final CountDownLatch over = new CountDownLatch(1);
@@ -29,14 +29,14 @@ final class CopyProgressMeter implements AutoCloseable {
         this.thread = Thread.ofVirtual().start(() -> repeat(look));
     }
 
-    /// `filled` are directories; the last of them is the one to keep closed.
+    /// The last of `directories` is the one to keep sealed.
     static CopyProgressMeter watch(List<Path> filled, long total, Consumer<Copying> progress) {
         CopyRate rate = new CopyRate();
         return new CopyProgressMeter(() -> {
             try {
                 CopySeal.close(filled.getLast());
             } catch (IOException e) {
-                // it is measured all the same
+                // Measure it anyway.
             }
             long bytes = filled.stream().mapToLong(CopyProgressMeter::sizeOf).sum();
             progress.accept(rate.reached(bytes, total, System.nanoTime()));
@@ -56,7 +56,7 @@ final class CopyProgressMeter implements AutoCloseable {
         }
     }
 
-    /// What is being written may be gone at the next look.
+    /// Files may disappear during the walk.
     private static long sizeOf(Path directory) {
         try (Stream<Path> files = Files.walk(directory)) {
             return files.mapToLong(

@@ -7,8 +7,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// How far a copy is and how fast it goes: over the last seconds, not since its beginning, so that a copy that has
-/// come to a halt shows as one. `nanos` are of a monotonic clock.
+/// Computes a copy's progress and rate. The rate covers the last few seconds only, so that a stalled copy shows as
+/// stalled. `nanos` comes from a monotonic clock.
 final class CopyRate {
 
     private static final long WINDOW_NANOS = 5_000_000_000L;
@@ -19,8 +19,8 @@ final class CopyRate {
 
     private record Reading(long bytes, long nanos) {}
 
-    /// Of a line that a program wrote: `pg_basebackup --progress` says `24590/2101234 kB (1%), 0/1 tablespace`. Null
-    /// for any other line.
+    /// Parses a `pg_basebackup --progress` line such as `24590/2101234 kB (1%), 0/1 tablespace`. Returns null for
+    /// any other line.
     @Nullable
     Copying read(String line, long nanos) {
         Matcher matcher = KILOBYTES.matcher(line);
@@ -29,7 +29,7 @@ final class CopyRate {
                 : null;
     }
 
-    /// `total` is an estimate made at the beginning: what was copied since may be more.
+    /// `total` is an initial estimate, which `bytes` may exceed.
     Copying reached(long bytes, long total, long nanos) {
         readings.addLast(new Reading(bytes, nanos));
         while (readings.size() > 2 && nanos - readings.getFirst().nanos() > WINDOW_NANOS) {

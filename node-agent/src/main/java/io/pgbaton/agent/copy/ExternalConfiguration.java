@@ -10,11 +10,11 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/// Configuration files that a base backup does not bring, since they lie outside of the data directory.
+/// Configuration files that a base backup does not include because they are outside the data directory.
 record ExternalConfiguration(SourceFiles.Outside files, ExternalFiles where) {
 
-    /// Into `copy`, or to the paths they have on the other host.
-    /// `copy` is to become `dataDirectory`.
+    /// Writes the files into `copy`, or to the same paths as on the source host. `copy` will become
+    /// `dataDirectory`.
     void writeBeside(Path copy, Path dataDirectory) throws IOException {
         if (where == ExternalFiles.PGDATA) {
             lookIn(copy, dataDirectory);
@@ -30,16 +30,16 @@ record ExternalConfiguration(SourceFiles.Outside files, ExternalFiles where) {
                 Files.move(beside, target, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
             } catch (IOException e) {
                 throw new IOException(
-                        target + " cannot be written (" + e.getClass().getSimpleName()
-                                + "): let the server's user write there, or clone with"
+                        "cannot write " + target + " (" + e.getClass().getSimpleName()
+                                + "): give the PostgreSQL user write access, or clone with"
                                 + " --copy-external-config-files=pgdata",
                         e);
             }
         }
     }
 
-    /// The copied configuration still names the places that they come from. `config_file` is not for a file to say: a
-    /// server that is told no other looks into its data directory.
+    /// The copied configuration still refers to the original paths. `config_file` cannot be set in a file, and
+    /// defaults to the data directory anyway.
     private void lookIn(Path copy, Path dataDirectory) throws IOException {
         Map<String, String> settings = new LinkedHashMap<>();
         files.places().forEach((setting, place) -> {

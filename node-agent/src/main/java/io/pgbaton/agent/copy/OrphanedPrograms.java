@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 
-/// Programs that an agent started and did not live to see the end of: they would write into the copy of the next one.
+/// Kills copy programs that a previous agent process left running, which would otherwise write into the new copy.
 final class OrphanedPrograms {
 
     private static final Set<String> COPYING =
@@ -21,7 +21,7 @@ final class OrphanedPrograms {
 
     private OrphanedPrograms() {}
 
-    /// None that writes into `copy` is left afterwards.
+    /// Kills every copy program that writes into `copy`, and waits for it to exit.
     static void end(Path copy) throws IOException {
         List<ProcessHandle> found = ProcessHandle.allProcesses()
                 .filter(process -> copiesInto(process.info(), copy))
@@ -36,7 +36,7 @@ final class OrphanedPrograms {
             throw new IOException("interrupted", e);
         } catch (ExecutionException | TimeoutException e) {
             throw new IOException(
-                    "a program of an earlier clone does not end: pid "
+                    "cannot kill a program left by an earlier clone: pid "
                             + found.getFirst().pid(),
                     e);
         }
@@ -51,7 +51,7 @@ final class OrphanedPrograms {
         return itsPrograms && arguments.stream().anyMatch(word -> leadsInto(word, copy.toString()));
     }
 
-    /// `word` is a path, or an option with one.
+    /// `argument` is a path, or an option with a path as its value.
     private static boolean leadsInto(String word, String copy) {
         String path = word.startsWith("/") ? word : word.substring(word.indexOf('=') + 1);
         return path.equals(copy) || path.startsWith(copy + "/");

@@ -12,7 +12,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/// What of the server that is copied lies outside of its data directory.
+/// Queries the source server for files outside its data directory.
 final class SourceFiles {
 
     private static final Duration DEADLINE = Duration.ofSeconds(10);
@@ -23,15 +23,15 @@ final class SourceFiles {
         this.sessions = sessions;
     }
 
-    /// What the servers that were asked know.
+    /// Returns the session settings that the queried servers support.
     SessionSettings settings() {
         return sessions.settings();
     }
 
-    /// What is in it, by oid, and where; `bytes` is empty where the agent may not know.
+    /// Tablespace locations and sizes by OID. `bytes` is empty if the agent's role may not read the sizes.
     record Spaces(Map<String, Path> places, Map<String, Long> bytes) {
 
-        /// All that has no place of its own: it goes into the data directory.
+        /// The key for all tablespaces that are stored in the data directory.
         static final String INSIDE = "";
     }
 
@@ -61,11 +61,12 @@ final class SourceFiles {
         }
     }
 
-    /// Where they are, by the setting that says so, and what is in them.
+    /// The paths of the files by setting name, and their contents.
     record Outside(Map<String, Path> places, Map<Path, byte[]> contents) {}
 
-    /// `postgresql.conf`, `pg_hba.conf` and `pg_ident.conf` as far as they are elsewhere. It takes a superuser,
-    /// or `pg_read_all_settings`, `pg_read_server_files` and the right to execute `pg_read_binary_file(text)`.
+    /// Reads `postgresql.conf`, `pg_hba.conf` and `pg_ident.conf` if they are outside the data directory. Requires
+    /// a superuser, or `pg_read_all_settings`, `pg_read_server_files` and permission to execute
+    /// `pg_read_binary_file(text)`.
     Outside configuration(Conninfo source) throws SQLException {
         try (Connection connection = sessions.open(source, DEADLINE);
                 Statement statement = connection.createStatement();

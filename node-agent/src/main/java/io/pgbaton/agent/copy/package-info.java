@@ -1,4 +1,5 @@
-/// Copies another server, or a backup, into this node's data directory.
+/// Clones another server or a backup into the data directory: `pg_basebackup`, pgBackRest and Barman, and the
+/// directory layout of the copy.
 @NullMarked
 package io.pgbaton.agent.copy;
 

@@ -11,20 +11,20 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermission;
 import java.util.Set;
 
-/// Writes small files so that they are there, whole, after a power failure.
+/// Writes small files so that they survive a power failure intact.
 public final class DurableFiles {
 
     private static final boolean ROOT = "root".equals(System.getProperty("user.name"));
 
     private DurableFiles() {}
 
-    /// Old content or new, never half of it: written beside, synced, renamed, and the directory synced.
+    /// Replaces the file atomically: writes and syncs a temporary file, renames it, and syncs the directory.
     public static void replace(Path file, String content) throws IOException {
         replace(file, content.getBytes(StandardCharsets.UTF_8));
     }
 
-    /// Who could use the old file can use the new one; a first one is its owner's alone. What root writes belongs to
-    /// whom the old file belonged, or the directory: server, guard and agent could not read it otherwise.
+    /// Keeps the old file's permissions; a new file is private to its owner. When running as root, keeps the owner
+    /// of the old file or of the directory, so that the server, guard and agent can still read it.
     public static void replace(Path file, byte[] content) throws IOException {
         Path beside = file.resolveSibling(file.getFileName() + ".new");
         Set<PosixFilePermission> mode =

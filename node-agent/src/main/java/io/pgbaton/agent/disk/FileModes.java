@@ -8,7 +8,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Collections;
 import java.util.Set;
 
-/// Who may use a file beside its owner.
+/// File permission constants and checks.
 public final class FileModes {
 
     public static final Set<PosixFilePermission> GROUP_AND_OTHERS = PosixFilePermissions.fromString("---rwxrwx");
@@ -18,7 +18,7 @@ public final class FileModes {
 
     private FileModes() {}
 
-    /// Whether any of these is given; false for a file that cannot be looked at.
+    /// Returns whether the file has any of these permissions, or false if they cannot be read.
     public static boolean isOpenTo(Path file, Set<PosixFilePermission> any) {
         try {
             return !Collections.disjoint(Files.getPosixFilePermissions(file), any);

@@ -8,8 +8,8 @@ import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// The highest term that the guard has given up in this agent's name (rule L3): when it wrote that, no process of
-/// the data directory was left. What the agent is bound to is the higher of this and its own mark.
+/// The highest term that the guard has fenced on this agent's behalf (rule L3). When the guard wrote it, no server
+/// process was left. The agent is bound by the higher of this term and its own fence record.
 public final class GuardFence {
 
     private static final Pattern CONTENT = Pattern.compile("term=(\\d{1,18})\\s*");
@@ -20,8 +20,8 @@ public final class GuardFence {
         this.file = stateDirectory.resolve("fenced");
     }
 
-    /// [Term#NONE] when the guard never fenced. A file that is there and says nothing stops the agent: it would
-    /// otherwise promote under a term that was given up.
+    /// Returns [Term#NONE] if the guard has never fenced. A malformed file stops the agent, which could otherwise
+    /// promote in a term that was already released.
     public Term read() {
         String text;
         try {
@@ -29,12 +29,12 @@ public final class GuardFence {
         } catch (NoSuchFileException e) {
             return Term.NONE;
         } catch (IOException e) {
-            throw new StateProblem(file + " cannot be read: " + e.getMessage());
+            throw new StateProblem("cannot read " + file + ": " + e.getMessage());
         }
         Matcher matcher = CONTENT.matcher(text);
         if (!matcher.matches()) {
-            throw new StateProblem(file + " is not what a guard writes (term=NUMBER): it says which term this node"
-                    + " has given up; restore it, or remove it only when no other node of the cluster can be primary");
+            throw new StateProblem(file + " is corrupt (expected term=NUMBER). It records the term that this node has released."
+                    + " Restore it, or remove it only if no other node of the cluster can be primary.");
         }
         return new Term(Long.parseLong(matcher.group(1)));
     }

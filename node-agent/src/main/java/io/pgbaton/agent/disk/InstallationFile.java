@@ -9,8 +9,8 @@ import java.util.UUID;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// `installation` in the state directory: who this agent is for others, made once, and a number that grows with
-/// each start (rule D2). It goes with the directory, not with the configuration file.
+/// The `installation` file in the state directory: the agent's permanent installation ID, and a number that
+/// increases with every start (rule D2). The identity belongs to the directory, not to the configuration file.
 final class InstallationFile {
 
     private static final Logger LOG = LoggerFactory.getLogger(InstallationFile.class);
@@ -20,8 +20,9 @@ final class InstallationFile {
 
     record Start(String installation, long number) {}
 
-    /// Numbers this start, by the time as long as that grows: also in a state directory of an earlier day, and on a
-    /// full disk, which keeps no agent from starting, no two starts are one to others.
+    /// Numbers this start, using the current time if that is higher than the last number. Starts therefore stay
+    /// distinct even with a restored state directory, or with a full disk, which must not prevent the agent from
+    /// starting.
     static Start next(Path directory) {
         Path file = directory.resolve(NAME);
         Start before = read(file);
@@ -30,7 +31,7 @@ final class InstallationFile {
         try {
             write(directory, next);
         } catch (IOException e) {
-            LOG.error("{} cannot be written: {}", file, e.getMessage());
+            LOG.error("Failed to write {}: {}", file, e.getMessage());
         }
         return next;
     }
@@ -50,7 +51,7 @@ final class InstallationFile {
                 return new Start(words[0], Long.parseLong(words[1]));
             }
         } catch (IOException e) {
-            LOG.error("{} cannot be read: {}", file, e.getMessage());
+            LOG.error("Failed to read {}: {}", file, e.getMessage());
         }
         return new Start(UUID.randomUUID().toString().replace("-", "").substring(0, 16), 0);
     }

@@ -15,8 +15,8 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// `lease` and `fenced` in the agent's state directory: the agent writes the first and the guard reads it, and the
-/// other way round.
+/// The `lease` and `fenced` files in the state directory. The agent writes `lease` for the guard, and the guard
+/// writes `fenced` for the agent.
 public final class LeaseFile implements LeaseStore {
 
     private static final Logger LOG = LoggerFactory.getLogger(LeaseFile.class);
@@ -40,12 +40,12 @@ public final class LeaseFile implements LeaseStore {
         } catch (NoSuchFileException e) {
             return Optional.empty();
         } catch (IOException e) {
-            LOG.error("{} cannot be read, so no lease goes on with it: {}", lease, e.getMessage());
+            LOG.error("Failed to read {}, so the lease cannot be resumed: {}", lease, e.getMessage());
             return Optional.of("");
         }
     }
 
-    /// Not synced: a power failure ends the lease anyway, and a renewal must not wait for a slow disk.
+    /// Does not sync: a power failure ends the lease anyway, and a renewal must not wait for a slow disk.
     @Override
     public void write(LeaseRecord record) {
         replace(lease, record.text());
@@ -57,7 +57,7 @@ public final class LeaseFile implements LeaseStore {
             Files.writeString(beside, content);
             Files.move(beside, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         } catch (IOException e) {
-            throw new StateProblem(file + " cannot be written: " + e.getMessage());
+            throw new StateProblem("cannot write " + file + ": " + e.getMessage());
         }
     }
 
@@ -85,11 +85,11 @@ public final class LeaseFile implements LeaseStore {
         try {
             DurableFiles.replace(file, JsonCodec.write(value));
         } catch (IOException e) {
-            throw new StateProblem(file + " cannot be written: " + e.getMessage());
+            throw new StateProblem("cannot write " + file + ": " + e.getMessage());
         }
     }
 
-    /// Empty for a damaged file too: the decision log or the primary supplies its content again.
+    /// Also returns empty for a corrupt file, because the decision log or the primary supplies the content again.
     private static <T> Optional<T> load(Path file, Class<T> type) {
         try {
             return JsonCodec.read(Files.readAllBytes(file), type) instanceof JsonCodec.Known<T>(T kept)
@@ -98,7 +98,7 @@ public final class LeaseFile implements LeaseStore {
         } catch (NoSuchFileException e) {
             return Optional.empty();
         } catch (IOException e) {
-            LOG.warn("{} cannot be read: {}", file, e.getMessage());
+            LOG.warn("Failed to read {}: {}", file, e.getMessage());
             return Optional.empty();
         }
     }
@@ -108,7 +108,7 @@ public final class LeaseFile implements LeaseStore {
         try {
             DurableFiles.delete(lease);
         } catch (IOException e) {
-            throw new StateProblem(lease + " cannot be removed: " + e.getMessage());
+            throw new StateProblem("cannot remove " + lease + ": " + e.getMessage());
         }
     }
 

@@ -12,7 +12,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The lineage as a small text file, `opened TIMELINE TERM` a line, with a last line that proves it whole.
+/// Stores the [Lineage] as a text file with one `opened TIMELINE TERM` entry per line. An end marker shows that the
+/// file is complete.
 public final class LineageFile {
 
     private static final String LAST_LINE = "end";
@@ -23,16 +24,16 @@ public final class LineageFile {
         this.file = directory.resolve("lineage");
     }
 
-    /// Nothing is known before anything was written.
+    /// Returns [Lineage#UNKNOWN] if the file does not exist.
     public Lineage read() {
         try {
             return parse(Files.readString(file));
         } catch (NoSuchFileException e) {
             return Lineage.UNKNOWN;
         } catch (IOException | IllegalArgumentException e) {
-            throw new StateProblem(file + " cannot be read: " + e.getMessage()
-                    + "; it tells this node's timelines from others of the same number: remove it, and clone this"
-                    + " node anew unless it is the primary");
+            throw new StateProblem("cannot read " + file + ": " + e.getMessage()
+                    + ". The file distinguishes this node's timelines from others with the same number. Remove it, and"
+                    + " clone this node again unless it is the primary.");
         }
     }
 
@@ -40,7 +41,7 @@ public final class LineageFile {
         try {
             DurableFiles.replace(file, text(lineage));
         } catch (IOException e) {
-            throw new StateProblem(file + " cannot be written: " + e.getMessage());
+            throw new StateProblem("cannot write " + file + ": " + e.getMessage());
         }
     }
 
@@ -61,7 +62,7 @@ public final class LineageFile {
 
     private static Lineage parse(String text) {
         if (!text.strip().endsWith(LAST_LINE)) {
-            throw new IllegalArgumentException("it is not whole");
+            throw new IllegalArgumentException("the file is truncated");
         }
         List<ClusterView.Opened> opened = new ArrayList<>();
         Lineage.@Nullable Attempt attempt = null;
@@ -75,7 +76,7 @@ public final class LineageFile {
                     case "opened" -> opened.add(new ClusterView.Opened(timeline, term));
                     case "attempt" -> attempt = new Lineage.Attempt(term, timeline);
                     case "reached" -> reached = timeline;
-                    default -> throw new IllegalArgumentException("it has a line that begins with " + fields[0]);
+                    default -> throw new IllegalArgumentException("unexpected line starting with " + fields[0]);
                 }
             }
         }

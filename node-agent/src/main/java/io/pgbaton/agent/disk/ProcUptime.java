@@ -7,8 +7,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/// The host's clock as `/proc/uptime` shows it, cut to hundredths of a second. Kept open: reading it must not fail
-/// for want of a file descriptor.
+/// The host's monotonic clock from `/proc/uptime`, truncated to hundredths of a second. The file stays open, so
+/// that reading it cannot fail for lack of file descriptors.
 public final class ProcUptime implements HostClock {
 
     private static final int RESOLUTION_MILLIS = 10;
@@ -22,8 +22,8 @@ public final class ProcUptime implements HostClock {
             this.boot =
                     Files.readString(Path.of("/proc/sys/kernel/random/boot_id")).strip();
         } catch (IOException e) {
-            throw new StateProblem("the host's monotonic clock cannot be read: " + e.getMessage()
-                    + "; no lease can be kept without /proc/uptime and /proc/sys/kernel/random/boot_id");
+            throw new StateProblem("cannot read the host's monotonic clock: " + e.getMessage()
+                    + "; leases require /proc/uptime and /proc/sys/kernel/random/boot_id");
         }
     }
 
@@ -49,11 +49,11 @@ public final class ProcUptime implements HostClock {
             int length = uptime.read(bytes);
             return new String(bytes, 0, Math.max(0, length), StandardCharsets.US_ASCII);
         } catch (IOException e) {
-            throw new StateProblem("/proc/uptime cannot be read any more: " + e.getMessage());
+            throw new StateProblem("cannot read /proc/uptime: " + e.getMessage());
         }
     }
 
-    /// `seconds.hundredths` before the first blank, in milliseconds.
+    /// Converts the leading `seconds.hundredths` field to milliseconds.
     static long parse(String line) {
         int point = line.indexOf('.');
         int blank = line.indexOf(' ');

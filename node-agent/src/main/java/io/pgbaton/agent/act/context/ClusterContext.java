@@ -8,8 +8,7 @@ import io.pgbaton.agent.state.DecisionLogState;
 import io.pgbaton.agent.state.DurableStanding;
 import io.pgbaton.agent.state.LeaseState;
 
-/// The cluster side of every move: what is asked, what this node has bound itself to, where it speaks, and how it
-/// reaches the other agents.
+/// The cluster-related dependencies of a move: decisions, lease state, publishers and the client for other agents.
 public record ClusterContext(
         DecisionLogState decisions,
         LeaseState leases,

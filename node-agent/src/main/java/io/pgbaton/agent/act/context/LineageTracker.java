@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
-/// Keeps this data directory's [Lineage] on disk (rule R4). Used by the one thread that moves the server.
+/// Persists the [Lineage] of the data directory (rule R4). Used only by the control loop thread.
 public final class LineageTracker {
 
     private final LineageFile file;
@@ -25,7 +25,7 @@ public final class LineageTracker {
         this.lineage = file.read();
     }
 
-    /// Before a promotion is called, so that one that crashed half-way counts too.
+    /// Records a promotion before it is requested, so that one that crashes midway is also known.
     public void attempt(Term term, Timeline from) {
         change(known -> known.attempting(term, from));
     }
@@ -34,7 +34,7 @@ public final class LineageTracker {
         change(known -> known.settled(now));
     }
 
-    /// The data directory is about to become another one.
+    /// Called before the data directory is replaced.
     public void forget() {
         change(_ -> Lineage.UNKNOWN);
     }
@@ -48,8 +48,8 @@ public final class LineageTracker {
         }
     }
 
-    /// A server that accepts writes, or did before it went down, and that this agent has not promoted was promoted by
-    /// hand. `onDisk` is the highest timeline it has left behind.
+    /// Records a manual promotion: the server accepts writes, or did before it stopped, and this agent did not
+    /// promote it. `onDisk` supplies the highest timeline in the data directory.
     public void witness(Observation seen, Supplier<Optional<Timeline>> onDisk) {
         if (seen.role() == Role.PRIMARY) {
             Optional.ofNullable(seen.status())

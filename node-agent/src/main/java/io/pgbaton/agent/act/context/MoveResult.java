@@ -1,18 +1,18 @@
 package io.pgbaton.agent.act.context;
 
-/// How a move ended.
+/// The result of a move.
 public sealed interface MoveResult {
 
-    /// It holds now.
+    /// The move completed.
     record Done() implements MoveResult {}
 
-    /// Not yet: the same move is due again after this long, which is no failure.
+    /// The move is incomplete and is due again after this delay. This is not a failure.
     record Again(long afterMillis) implements MoveResult {}
 
-    /// Something else became more urgent.
+    /// A more urgent decision interrupted the move.
     record GaveWay() implements MoveResult {}
 
-    /// `why` is one line for a person.
+    /// The move failed. `reason` is a one-line clause for operators.
     record Failed(String why) implements MoveResult {}
 
     MoveResult DONE = new Done();

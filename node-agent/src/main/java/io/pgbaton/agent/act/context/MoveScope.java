@@ -10,8 +10,9 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 
-/// What one move may wait for: over as soon as the decision log asks something new of this node. A move that depends on
-/// others gives way then, since an election does not wait for a server that may be gone (rule F4).
+/// The cancellation scope of one move. It is canceled as soon as the decision log has a new command for this node.
+/// A move that depends on other nodes then stops, because an election cannot wait for a server that may be down
+/// (rule F4).
 public final class MoveScope {
 
     private static final long STEP_MILLIS = 5;
@@ -29,8 +30,8 @@ public final class MoveScope {
         return decisions.urgency() != urgency;
     }
 
-    /// Asks on a thread of its own. Empty when the scope was over before the answer: a question nobody waits for any
-    /// more ends by its own time limits.
+    /// Runs `task` on a separate thread. Returns empty if the scope is canceled first; the abandoned task then ends
+    /// through its own timeouts.
     public <T> Optional<T> ask(Callable<T> question) throws SQLException, IOException {
         FutureTask<T> asked = new FutureTask<>(question);
         Thread.ofVirtual().name("question").start(asked);
@@ -39,7 +40,7 @@ public final class MoveScope {
             return Optional.empty();
         }
         if (!answered) {
-            throw new IOException("no answer within " + LONGEST_ANSWER.toSeconds() + " s");
+            throw new IOException("no response within " + LONGEST_ANSWER.toSeconds() + " s");
         }
         return Optional.of(answer(asked));
     }
@@ -49,7 +50,7 @@ public final class MoveScope {
             return asked.get();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IOException("interrupted while waiting for an answer", e);
+            throw new IOException("interrupted while waiting for a response", e);
         } catch (ExecutionException e) {
             switch (e.getCause()) {
                 case SQLException problem -> throw problem;

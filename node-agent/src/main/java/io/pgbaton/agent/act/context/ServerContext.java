@@ -8,7 +8,7 @@ import io.pgbaton.agent.postgres.files.DataDirectory;
 import java.io.IOException;
 import java.sql.SQLException;
 
-/// The server side of every move: what is acted upon, and where it is looked at.
+/// The server-related dependencies of a move: the local server, its directories and its observer.
 public record ServerContext(
         AgentConfig config, Postgres postgres, DataDirectory directory, Observer observer, StateDirectory state) {
 
@@ -16,7 +16,7 @@ public record ServerContext(
         return config.timing().patience();
     }
 
-    /// One line of an exception, for a person.
+    /// Returns a one-line description of an exception for operators.
     public static String oneLine(Exception e) {
         String message = e.getMessage();
         String line =

@@ -1,4 +1,4 @@
-/// What every move works with: the server, the cluster, how long it may wait, and how it ended.
+/// What every move uses: the server and cluster contexts, the cancellation scope and the result type.
 @NullMarked
 package io.pgbaton.agent.act.context;
 

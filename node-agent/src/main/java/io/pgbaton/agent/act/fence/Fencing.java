@@ -17,14 +17,15 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Gives terms up (rules L3, L4). The order is the point: no process is left and none can come back writable, then
-/// the mark is on disk, then others hear of it.
+/// Fences this node and releases its term (rules L3, L4). The order matters: first stop every server process and
+/// make sure that the server cannot restart writable, then persist the fence, and only then publish it.
 public final class Fencing {
 
     private static final Duration KILL = Duration.ofSeconds(10);
 
-    /// Clients wait for it, those of a PgBouncer for 30 s at most. The checkpoint was made before, so what takes
-    /// longer is a server that hangs or a standby that does not take its log. What others lack then is fetched.
+    /// Clients wait during the stop, for at most 30 s behind PgBouncer. The checkpoint runs beforehand, so a longer
+    /// stop means a hung server or a standby that is not receiving WAL. WAL that the standbys then lack is fetched
+    /// from disk.
     private static final Duration LONGEST_CLEAN_STOP = Duration.ofSeconds(15);
 
     private static final Logger LOG = LoggerFactory.getLogger(Fencing.class);
@@ -38,25 +39,25 @@ public final class Fencing {
         this.cluster = cluster;
     }
 
-    /// How long ago a term was given up by this run of the agent.
+    /// Returns the time since this agent process last fenced the node.
     public long millisAgo() {
         Long at = fencedAt;
         return at == null ? Long.MAX_VALUE : (System.nanoTime() - at) / 1_000_000;
     }
 
-    /// Ends the server as asked, and then marks it. The end itself waits for nobody: another thread may be in the
-    /// middle of a clean stop while the lease runs out.
+    /// Stops the server as requested, then records the fence. Stopping takes no lock, because another thread may be
+    /// in the middle of a clean stop when the lease expires.
     public MoveResult fence(Move.Fence fence) {
         if (fence.how() == Move.How.CLEAN) {
             checkpointFirst();
             if (!isStillAsked(fence)) {
-                LOG.info("no longer asked to stop: the switchover was given up");
+                LOG.info("Not stopping PostgreSQL: the switchover was abandoned");
                 return MoveResult.GAVE_WAY;
             }
         }
         Postgres.Outcome gone = end(fence.how());
         if (!gone.done()) {
-            return MoveResult.failed("no release of term " + fence.term() + ": " + gone.words());
+            return MoveResult.failed("cannot release term " + fence.term() + ": " + gone.words());
         }
         return mark(fence);
     }
@@ -79,7 +80,7 @@ public final class Fencing {
         return allowed.compareTo(LONGEST_CLEAN_STOP) < 0 ? allowed : LONGEST_CLEAN_STOP;
     }
 
-    /// The service gives a switchover up that takes too long, and says that nothing was stopped.
+    /// The failover service abandons a switchover that takes too long, and reports that nothing was stopped.
     private boolean isStillAsked(Move.Fence fence) {
         return cluster.decisions()
                 .log()
@@ -89,12 +90,12 @@ public final class Fencing {
                 .isPresent();
     }
 
-    /// While clients still work: the shutdown's own checkpoint, for which they wait, then has little left to write.
+    /// Runs a checkpoint while clients can still work, so that the shutdown checkpoint has little to write.
     private void checkpointFirst() {
         try {
             server.postgres().checkpoint(server.patience().shutdown());
         } catch (SQLException e) {
-            LOG.info("no checkpoint before the stop: {}", ServerContext.oneLine(e));
+            LOG.info("Failed to run a checkpoint before the shutdown: {}", ServerContext.oneLine(e));
         }
     }
 
@@ -105,17 +106,17 @@ public final class Fencing {
 
     private synchronized MoveResult mark(Move.Fence fence) {
         if (fence.how() == Move.How.FAST && isMarked(fence.term())) {
-            return MoveResult.DONE; // another thread was as quick
+            return MoveResult.DONE; // another thread has already recorded it
         }
         try {
-            // L5, before anybody hears that this node is out of the way: whoever starts it now starts a standby
-            // a directory without a server starts none, and is to stay empty
+            // Write standby.signal before publishing the fence, so that any later start is as a standby (rule L5).
+            // A directory without a server cannot be started and must stay empty.
             if (server.directory().hasServer()) {
                 server.directory().keepStandbySignal();
             }
         } catch (IOException e) {
             return MoveResult.failed(
-                    "no release of term " + fence.term() + ": standby.signal cannot be written: " + e.getMessage());
+                    "cannot release term " + fence.term() + ": failed to write standby.signal: " + e.getMessage());
         }
         cluster.durable().change(standing -> standing.fence(fence.term()));
         cluster.leases().end(fence.term());
@@ -127,7 +128,7 @@ public final class Fencing {
                         EventKind.NODE_FENCED,
                         Events.fenced(fence.term().toString(), cluster.leases().boot()),
                         Events.Said.well(
-                                "gave up term " + fence.term() + ": " + fence.why(),
+                                "Fenced and released term " + fence.term() + ": " + fence.why(),
                                 Map.of(
                                         "fenced",
                                         fence.term().toString(),

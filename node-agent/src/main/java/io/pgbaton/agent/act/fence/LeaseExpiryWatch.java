@@ -8,8 +8,8 @@ import io.pgbaton.agent.state.LeaseState;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Fences this node when its lease runs out (rule L3), on a thread that does nothing else: the one that makes moves
-/// may be in the middle of a long one.
+/// Fences this node when its lease expires (rule L3). It has a dedicated thread, because the control loop may be
+/// busy with a long move.
 public final class LeaseExpiryWatch implements Runnable {
 
     private static final Logger LOG = LoggerFactory.getLogger(LeaseExpiryWatch.class);
@@ -40,17 +40,17 @@ public final class LeaseExpiryWatch implements Runnable {
 
     private void fence(LeaseClock lease, long now) {
         LOG.warn(
-                "the lease of term {} runs out in {} ms: the bus route is over for {} ms, the peers' for {} ms",
+                "Fencing this node: the lease of term {} expires in {} ms (the Kafka route expired {} ms ago, the peer route {} ms ago)",
                 lease.term(),
                 lease.until() - now,
                 now - lease.busUntil(),
                 lease.peerUntil() == LeaseClock.NEVER ? 0 : now - lease.peerUntil());
         try {
             if (fencing.fence(Move.Fence.lapsed(lease, now)) instanceof MoveResult.Failed(String why)) {
-                LOG.error("{}", why);
+                LOG.error("Failed to fence this node: {}", why);
             }
         } catch (RuntimeException e) {
-            LOG.error("fencing term {} failed and is tried again: {}", lease.term(), e.toString());
+            LOG.error("Failed to fence term {}, will retry: {}", lease.term(), e.toString());
         }
         fenced.run();
     }

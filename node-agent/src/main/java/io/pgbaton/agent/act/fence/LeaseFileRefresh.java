@@ -7,8 +7,8 @@ import io.pgbaton.agent.state.LeaseState;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Keeps the lease file as young as the lease, and says when a route is lost or comes back. A slow disk holds up
-/// nothing but this.
+/// Keeps the lease file up to date and logs when a renewal route is lost or restored. A slow disk blocks only this
+/// thread.
 public final class LeaseFileRefresh implements Runnable {
 
     private static final Logger LOG = LoggerFactory.getLogger(LeaseFileRefresh.class);
@@ -33,7 +33,7 @@ public final class LeaseFileRefresh implements Runnable {
         }
     }
 
-    /// A file that cannot be written ends the lease in the guard's eyes: the next renewal tries again.
+    /// If the file cannot be written, the guard considers the lease expired. The next renewal retries the write.
     private void keep() {
         try {
             leases.heedGuard();
@@ -52,11 +52,11 @@ public final class LeaseFileRefresh implements Runnable {
         boolean busHolds = lease.busHolds(now);
         boolean peerHolds = lease.peerHolds(now);
         if (lease.begun() && !begun) {
-            LOG.info("the lease of term {} has begun", lease.term());
+            LOG.info("Acquired the lease of term {}", lease.term());
         } else if (!lease.begun() && begun) {
-            LOG.info("the lease is over");
+            LOG.info("The lease has ended");
         } else if (lease.begun()) {
-            tellRoute("bus", bus, busHolds, lease.term().value());
+            tellRoute("Kafka", bus, busHolds, lease.term().value());
             tellRoute("peer", peer, peerHolds, lease.term().value());
         }
         begun = lease.begun();
@@ -66,9 +66,9 @@ public final class LeaseFileRefresh implements Runnable {
 
     private static void tellRoute(String name, boolean held, boolean holds, long term) {
         if (held && !holds) {
-            LOG.warn("the {} route of the lease of term {} is lost", name, term);
+            LOG.warn("Lost the {} route for renewing the lease of term {}", name, term);
         } else if (!held && holds) {
-            LOG.info("the {} route of the lease of term {} holds", name, term);
+            LOG.info("The {} route for renewing the lease of term {} is available", name, term);
         }
     }
 }

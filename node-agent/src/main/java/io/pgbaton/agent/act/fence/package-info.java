@@ -1,4 +1,4 @@
-/// Gives a term up: when it is asked, and when the lease runs out.
+/// Fences the node, on request or when its lease expires.
 @NullMarked
 package io.pgbaton.agent.act.fence;
 

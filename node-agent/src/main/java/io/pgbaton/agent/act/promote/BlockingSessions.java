@@ -16,18 +16,18 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Ends the sessions that a promotion waits for: PostgreSQL replays all that it has before it accepts writes, and with
-/// `max_standby_streaming_delay = -1` it waits for their queries for ever. A reload of that setting comes too late: the
-/// startup process does not read it while it waits. Replay that somebody paused or delayed needs nothing, since a
-/// promotion ends both. Used by one thread.
+/// Terminates sessions that block a promotion. PostgreSQL replays all WAL before it accepts writes, and with
+/// `max_standby_streaming_delay = -1` it waits for conflicting queries indefinitely. Reloading that setting does
+/// not help, because the startup process does not read it while waiting. Paused or delayed replay needs no action,
+/// because a promotion cancels both. Not thread-safe.
 public final class BlockingSessions {
 
     private static final Logger LOG = LoggerFactory.getLogger(BlockingSessions.class);
     private static final long EVERY_NANOS = 50_000_000;
 
-    /// Of those that hold rows the ones that began first: PostgreSQL would end them first, too, and the others may
-    /// not be in the way. Recovery looks up to a second later whether it can go on: who began after the first look
-    /// here is never in its way.
+    /// For snapshot conflicts, selects only the sessions with the oldest snapshot: PostgreSQL would cancel those
+    /// first, and the others may not conflict. Recovery rechecks up to a second later, and a transaction that
+    /// started after the first check here cannot be blocking it.
     private static final String IN_THE_WAY = """
             SELECT a.pid
               FROM pg_catalog.pg_stat_activity AS s
@@ -52,7 +52,7 @@ public final class BlockingSessions {
     private final Connection connection;
     private final ServerProcesses processes;
     private final Set<Long> ended = new HashSet<>();
-    /// By the server's clock.
+    /// According to the server's clock.
     private @Nullable String firstLook;
     private long lookedAt;
 
@@ -62,8 +62,8 @@ public final class BlockingSessions {
         this.lookedAt = System.nanoTime() - EVERY_NANOS;
     }
 
-    /// Ends those that block it now, if any; at most twenty times a second. What `seen` says is from just now. That
-    /// one cannot be ended is no reason to give a promotion up.
+    /// Terminates the sessions that currently block replay, at most 20 times per second. `status` must be fresh.
+    /// Failing to terminate a session does not abort the promotion.
     public void end(ServerStatus seen) {
         String blocked = seen.receiver().replayBlockedBy();
         long now = System.nanoTime();
@@ -75,11 +75,11 @@ public final class BlockingSessions {
             for (long pid : inTheWay(began(statement))) {
                 end(pid, statement);
                 if (ended.add(pid)) {
-                    LOG.warn("ended the session of pid {}, for which the promotion waited: {}", pid, blocked);
+                    LOG.warn("Terminated the session with pid {} because it blocked the promotion: {}", pid, blocked);
                 }
             }
         } catch (SQLException e) {
-            LOG.warn("the promotion waits, since {}; who is in the way cannot be seen: {}", blocked, e.getMessage());
+            LOG.warn("Failed to find the sessions that block the promotion ({}): {}", blocked, e.getMessage());
         }
     }
 
@@ -106,8 +106,8 @@ public final class BlockingSessions {
         return pids;
     }
 
-    /// By the signal that `pg_terminate_backend` sends where the role may not call it: without `pg_signal_backend`
-    /// it may end no session of others, and with it none of a superuser.
+    /// Falls back to sending the signal directly if the role may not call `pg_terminate_backend`. Without
+    /// `pg_signal_backend` it cannot terminate other roles' sessions, and even with it not those of a superuser.
     private void end(long pid, Statement statement) {
         try {
             statement.execute("SELECT pg_catalog.pg_terminate_backend(" + pid + ")");
@@ -118,8 +118,8 @@ public final class BlockingSessions {
         }
     }
 
-    /// To be put behind a sentence; empty when there were none.
+    /// Returns a clause to append to a message, or an empty string if no session was terminated.
     public String words() {
-        return ended.isEmpty() ? "" : "; " + ended.size() + " sessions that held up replay were ended";
+        return ended.isEmpty() ? "" : "; terminated " + ended.size() + " sessions that blocked replay";
     }
 }

@@ -14,20 +14,22 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Makes commits wait for whom the view says (rules F5, S3). A heartbeat that names a version says that its set of
-/// standbys alone has to be asked: so the primary goes by it only when the set is in force in every process of the
-/// server, and enough of it have all that was acknowledged before. A view without a word about it leaves the setting
-/// to the operator.
+/// Applies the view's synchronous replication policy to the server (rules F5, S3).
+///
+/// A heartbeat that names a view version promises that an election only needs to consult that view's synchronous
+/// standbys. The primary therefore adopts a view only when its set is active in every server process, and enough of
+/// those standbys have every commit acknowledged earlier. If the view has no such policy, the setting is left to
+/// the operator.
 public final class CommitQuorum {
 
     private static final Duration PATIENCE = Duration.ofSeconds(1);
-    /// For the server's processes to heed a signal that they have got.
+    /// How long the server's processes get to act on a reload signal.
     private static final long HEEDED_NANOS = 200_000_000;
 
     private final ServerContext server;
-    /// The names that a view has for its set, once commits wait for these and no others.
+    /// The names of the view's synchronous standbys, once commits wait for exactly these.
     private @Nullable SynchronousStandbyNames inForce;
-    /// The same of whichever view was gone by last.
+    /// The names from the most recently adopted view.
     private @Nullable SynchronousStandbyNames before;
     private @Nullable Wanted configured;
     private @Nullable Long seenAt;
@@ -52,7 +54,8 @@ public final class CommitQuorum {
         return new Wanted(by.required(), by.all());
     }
 
-    /// The primary's: empty when commits wait as the view says, else why not yet. To be called again then.
+    /// On the primary: returns empty if commits wait as the view specifies. Otherwise returns the reason, and the
+    /// caller must retry.
     public Optional<String> lacking(ClusterView view) {
         Optional<SynchronousStandbyNames> by = by(view);
         if (by.isEmpty() || by.get().equals(inForce)) {
@@ -77,7 +80,7 @@ public final class CommitQuorum {
         }
         Optional<String> lacking = lacking(wanted);
         if (lacking.isEmpty() && !wanted.equals(all(by))) {
-            return Optional.of("who was renamed is not attached under the new name yet");
+            return Optional.of("a renamed standby has not connected under its new name yet");
         }
         if (lacking.isEmpty()) {
             inForce = by;
@@ -97,13 +100,13 @@ public final class CommitQuorum {
         if (!found.setting().equals(wanted.setting())) {
             seenAt = null;
             configured = null;
-            return Optional.of("the server has not read its configuration yet");
+            return Optional.of("the server has not reloaded its configuration yet");
         }
         if (seenAt == null) {
             seenAt = System.nanoTime();
         }
         if (System.nanoTime() - seenAt < HEEDED_NANOS) {
-            return Optional.of("its processes are about to heed the setting");
+            return Optional.of("waiting for the server processes to apply the setting");
         }
         Optional<String> lacking = found.lacking(wanted.required(), wanted.names());
         if (lacking.isPresent()) {
@@ -115,10 +118,11 @@ public final class CommitQuorum {
         long have = found.have(end, wanted.names());
         return have >= wanted.required()
                 ? Optional.empty()
-                : Optional.of(have + " of " + wanted.setting() + " have the log up to " + end);
+                : Optional.of(have + " of " + wanted.setting() + " have WAL up to " + end);
     }
 
-    /// Before a promotion, and on a standby ahead of one: so that the first commit waits already.
+    /// Sets the quorum before a promotion, or ahead of time on a standby, so that the very first commit is
+    /// synchronous.
     public void prepare(ClusterView view) throws SQLException, IOException {
         Optional<SynchronousStandbyNames> by = by(view);
         inForce = null;
@@ -129,7 +133,7 @@ public final class CommitQuorum {
         configure(all(by.get()));
     }
 
-    /// The same, and waits until every new process of the server goes by it.
+    /// Like [#prepare], but waits until every new server process uses the setting.
     void prepareNow(ClusterView view) throws SQLException, IOException {
         configured = null;
         prepare(view);
@@ -149,7 +153,7 @@ public final class CommitQuorum {
             }
         }
         if (!read) {
-            throw new IOException("the server does not read synchronous_standby_names");
+            throw new IOException("the server did not apply the new synchronous_standby_names");
         }
     }
 

@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Answers an election (rules F3, F4): promise on disk, receiver ended, final position told; or, while the primary
-/// is still heard, that and no promise.
+/// Responds to an election (rules F3, F4): persists the promise, stops the WAL receiver and reports the final WAL
+/// position. If the primary is still reachable, it reports that instead and makes no promise.
 public final class ElectionResponder {
 
     private static final Logger LOG = LoggerFactory.getLogger(ElectionResponder.class);
@@ -44,7 +44,7 @@ public final class ElectionResponder {
         this.validation = new FailoverValidation(server.config().node(), cluster.decisions(), cluster.peers());
     }
 
-    /// The steps of an answer that nobody asked for: what counts them is ready then.
+    /// Produces dummy step timings to warm up the code that records them.
     public static List<FreezeAnswer.Took> rehearse(Term term) {
         FreezeSteps nobodys = new FreezeSteps();
         nobodys.attempt(term);
@@ -52,7 +52,7 @@ public final class ElectionResponder {
         return nobodys.end();
     }
 
-    /// How many freezes this run of the agent had read when it answered last.
+    /// Returns how many freeze requests this agent process had read when it last responded.
     public long answered() {
         return answered;
     }
@@ -70,7 +70,7 @@ public final class ElectionResponder {
                 case FreezeReply.Alive(long ago) -> {
                     cluster.reports().report(FreezeAnswer.alive(cluster(), node(), election.term(), ago));
                     steps.putOff(FreezeAnswer.Step.HEARING);
-                    // the election needs this promise as soon as the grant has expired
+                    // The election needs this promise as soon as the grant has expired.
                     return new MoveResult.Again(
                             Math.clamp(cluster.leases().rules().grantLasts() - ago, 1, ASK_AGAIN_MILLIS));
                 }
@@ -91,12 +91,12 @@ public final class ElectionResponder {
             session.drop();
             steps.putOff(FreezeAnswer.Step.SERVER);
             return MoveResult.failed(
-                    "the freeze of term " + election.term() + " is not answered: " + ServerContext.oneLine(e));
+                    "cannot respond to the election of term " + election.term() + ": " + ServerContext.oneLine(e));
         }
     }
 
-    /// F4: a server that is down has no position to tell. That it grants the old primary nothing more, its heartbeat
-    /// says.
+    /// A stopped server has no position to report (rule F4). The heartbeat shows that this node has stopped
+    /// granting the old primary's lease.
     private MoveResult promiseWithoutServer(Decision.Freeze election) {
         if (cluster.leases().reply(election, null) instanceof FreezeReply.Promise) {
             cluster.heartbeats().beat();
@@ -111,7 +111,7 @@ public final class ElectionResponder {
         switch (validation.of(move.election())) {
             case FailoverValidation.Verdict.Allowed _ -> answer = FreezeAnswer.promised(cluster(), node(), term, end);
             case FailoverValidation.Verdict.Refused(String words) -> {
-                LOG.warn("not to be promoted under term {}: {}", term, words);
+                LOG.warn("Refusing promotion in term {}: {}", term, words);
                 answer = FreezeAnswer.refused(cluster(), node(), term, end, words);
             }
             case FailoverValidation.Verdict.Overtaken _ -> {
@@ -135,8 +135,8 @@ public final class ElectionResponder {
         return server.config().node().id();
     }
 
-    /// F3: how long ago the receiver got bytes from the view's primary; null when it has no receiver, or another
-    /// upstream.
+    /// Returns how long ago the WAL receiver got data from the view's primary (rule F3), or null if there is no
+    /// receiver or it has a different upstream.
     private @Nullable Long receivedMillisAgo(ServerStatus status) {
         ClusterView view = cluster.decisions().log().view();
         ServerStatus.Receiver receiver = status.receiver();
@@ -145,13 +145,14 @@ public final class ElectionResponder {
         return fromPrimary ? receiver.heardMillis() : null;
     }
 
-    /// Asked again after an answer, it receives from nobody any more.
+    /// Returns false on a repeated request, because the first response has already stopped the receiver.
     private static boolean receives(ReadySession.Open open) throws SQLException {
         return !open.first().receiver().primaryConninfo().isEmpty()
                 || open.receivers().any();
     }
 
-    /// `received` is what lies flushed on disk; a server that never received in this run has only replayed.
+    /// `received` is the position flushed to disk. It is null if the server has not received WAL since it started,
+    /// and the replay position is used instead.
     public static FreezeAnswer.Position position(ServerStatus status) {
         Heartbeat.Wal wal = status.wal();
         Lsn replayed = orZero(wal.replayed());

@@ -18,8 +18,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 
-/// Asks `failover_validation_command` whether this node should be chosen (rule F5). What it allowed once in an
-/// election it is not asked again.
+/// Runs `failover_validation_command` to decide whether this node may be elected (rule F5). Once the command has
+/// succeeded, it is not run again in the same election.
 final class FailoverValidation {
 
     private static final int MOST_OUTPUT = 4_000;
@@ -41,7 +41,7 @@ final class FailoverValidation {
 
         record Refused(String words) implements Verdict {}
 
-        /// The election is over: its answer is no longer waited for.
+        /// The election has ended, so the result is not needed.
         record Overtaken() implements Verdict {}
     }
 
@@ -57,7 +57,7 @@ final class FailoverValidation {
             allowed = verdict instanceof Verdict.Allowed ? election.term() : allowed;
             return verdict;
         } catch (IOException e) {
-            return new Verdict.Refused("failover_validation_command cannot be run: " + e.getMessage());
+            return new Verdict.Refused("cannot run failover_validation_command: " + e.getMessage());
         }
     }
 
@@ -97,14 +97,14 @@ final class FailoverValidation {
                 .isEmpty();
     }
 
-    /// With all that it started.
+    /// Kills the process and all its descendants.
     private static void end(Process process) {
         process.descendants().forEach(ProcessHandle::destroyForcibly);
         process.destroyForcibly();
     }
 
     private String tooLong() {
-        return "failover_validation_command did not end within "
+        return "failover_validation_command timed out after "
                 + node.election().validation().timeout().toMillis() + " ms";
     }
 
@@ -113,7 +113,7 @@ final class FailoverValidation {
                 .filter(line -> !line.isBlank())
                 .reduce((_, line) -> line)
                 .orElse("");
-        return "failover_validation_command ended with status " + status + (last.isEmpty() ? "" : ": " + last.strip());
+        return "failover_validation_command exited with status " + status + (last.isEmpty() ? "" : ": " + last.strip());
     }
 
     private static String read(InputStream source) {

@@ -6,7 +6,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 
-/// Where the time goes from the first attempt to answer an election to its promise.
+/// Measures the time spent in each step, from the first attempt to respond to an election until the promise.
 final class FreezeSteps {
 
     private final Map<FreezeAnswer.Step, Long> nanos = new EnumMap<>(FreezeAnswer.Step.class);
@@ -14,7 +14,7 @@ final class FreezeSteps {
     private FreezeAnswer.Step between = FreezeAnswer.Step.SERVER;
     private long last;
 
-    /// An attempt to answer the election of `election`, the first or one more.
+    /// Starts the first or a further attempt to respond to the election.
     void attempt(Term election) {
         if (election.equals(term)) {
             over(between);
@@ -31,13 +31,13 @@ final class FreezeSteps {
         last = now;
     }
 
-    /// This attempt is given up; the time until the next one goes to `step`, too.
+    /// Abandons this attempt. The time until the next attempt is also charged to `step`.
     void putOff(FreezeAnswer.Step step) {
         over(step);
         between = step;
     }
 
-    /// Whoever asks again is told of that attempt alone.
+    /// Returns the timings and resets them, so that a repeated request is measured separately.
     List<FreezeAnswer.Took> end() {
         term = Term.NONE;
         return nanos.entrySet().stream()

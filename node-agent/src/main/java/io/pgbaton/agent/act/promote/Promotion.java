@@ -30,7 +30,7 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Makes the server primary under a new term (rules F7, L1c, L5, L6).
+/// Promotes the server to primary in a new term (rules F7, L1c, L5, L6).
 public final class Promotion {
 
     private static final Logger LOG = LoggerFactory.getLogger(Promotion.class);
@@ -58,11 +58,12 @@ public final class Promotion {
         this.raising = new StandbySettingsRaise(server, cluster, session);
     }
 
-    /// L6: the connection is older than the look at the lease, so the call dies with the server it was meant for.
+    /// The connection is opened before the lease is checked, so the call cannot reach a server that was restarted
+    /// in between (rule L6).
     public MoveResult promote(Decision.Promote command) {
         try {
             ReadySession.Open found = session.take();
-            // a server that was just restarted does not say how much it had received
+            // Read the position first: a freshly restarted server does not report how much WAL it had received.
             FreezeAnswer.Position end = ElectionResponder.position(found.first());
             return new Attempt(command, raising.promotable(found), end).run();
         } catch (SQLException | IOException e) {
@@ -71,7 +72,7 @@ public final class Promotion {
         }
     }
 
-    /// One run through the steps of [PromotionStep]. `end` is how far the log on this disk goes.
+    /// One pass through the steps of [PromotionStep]. `end` is the end of the local WAL.
     private final class Attempt {
 
         private final Decision.Promote command;
@@ -102,7 +103,8 @@ public final class Promotion {
                     try {
                         take(step);
                     } catch (SQLException | IOException e) {
-                        // the call may have reached the server: an error says nothing of what it does next (L4)
+                        // The call may have reached the server, so an error does not mean that it stays a standby
+                        // (rule L4).
                         return abandon(command, ServerContext.oneLine(e));
                     }
                 } else {
@@ -120,7 +122,7 @@ public final class Promotion {
         private Optional<MoveResult> end(PromotionStep step) throws IOException {
             return switch (step) {
                 case PromotionStep.Refuse(String why) ->
-                    Optional.of(MoveResult.failed("no promotion under term " + command.term() + ": " + why));
+                    Optional.of(MoveResult.failed("promotion in term " + command.term() + " refused: " + why));
                 case PromotionStep.GiveWay _ -> {
                     cluster.leases().standBack();
                     yield Optional.of(MoveResult.GAVE_WAY);
@@ -137,7 +139,7 @@ public final class Promotion {
             switch (step) {
                 case PromotionStep.FetchTail(Decision.Tail tail) -> fetch(tail);
                 case PromotionStep.Accept _ -> accept();
-                // sent by a thread of its own as soon as it is due
+                // A separate thread sends the claim as soon as it is due.
                 case PromotionStep.Claim _, PromotionStep.Await _ -> lookAgain();
                 case PromotionStep.Arm _ -> arm();
                 case PromotionStep.Call _ -> {
@@ -169,7 +171,8 @@ public final class Promotion {
                     .report(FreezeAnswer.promised(command.cluster(), command.node(), command.term(), extended));
         }
 
-        /// F5: the first commit waits already, for whom the view says.
+        /// Configures synchronous replication first, so that the very first commit waits as the view specifies
+        /// (rule F5).
         private void accept() throws SQLException, IOException {
             ClusterView view = cluster.decisions().log().view();
             if (!progress.writable()) {
@@ -188,7 +191,7 @@ public final class Promotion {
             if (!goesOn) {
                 lineage.attempt(command.term(), promoted.before().wal().timeline());
             }
-            // F10: commits may still wait for whom the older version says
+            // Commits may still wait for the standbys of the older view (rule F10).
             cluster.durable()
                     .change(standing -> standing.adopt(command.term(), goesOn ? standing.view() : command.basedOn()));
             cluster.leases().write();
@@ -197,7 +200,7 @@ public final class Promotion {
         }
 
         private void lookAgain() throws SQLException, IOException {
-            // each question costs the server, which has to become writable, a millisecond of a processor
+            // Each query takes a millisecond of CPU time away from the promotion.
             Pause.millis(progress.called() ? 10 : 2);
             if (progress.called()) {
                 boolean late =
@@ -227,14 +230,14 @@ public final class Promotion {
                 words.append(promoted.ended());
                 data.put("millis", Long.toString((System.nanoTime() - called) / 1_000_000));
             } else {
-                // F10: the same primary under a new term; no restart, no gap
-                words.append(", as before");
+                // The same primary continues in a new term, without a restart or an outage (rule F10).
+                words.append(", unchanged from the previous term");
             }
             cluster.events()
                     .announce(
                             EventKind.STANDBY_PROMOTE,
-                            Events.Said.well("primary under term " + command.term() + words, data));
-            LOG.info("primary under term {}: {}", command.term(), seen.state());
+                            Events.Said.well("Primary in term " + command.term() + words, data));
+            LOG.info("This node is the primary in term {} (server state: {})", command.term(), seen.state());
             return MoveResult.DONE;
         }
     }
@@ -243,18 +246,18 @@ public final class Promotion {
         return status.role() == Role.PRIMARY;
     }
 
-    /// F9: an incomplete promotion may still complete behind our back, so it ends with the server.
+    /// Kills the server, because an incomplete promotion could otherwise still complete unnoticed (rule F9).
     private MoveResult abandon(Decision.Promote command, String why) {
         session.drop();
         if (!server.postgres().kill(KILL).done()) {
             return failed(command, why);
         }
         try {
-            // PostgreSQL may have come far enough to delete it; as in any release, it stands before others hear
-            // (L5)
+            // PostgreSQL may already have deleted standby.signal. As in any fence, it must exist before the
+            // release is published (rule L5).
             server.directory().keepStandbySignal();
         } catch (IOException e) {
-            return failed(command, why + "; no release: standby.signal cannot be written: " + e.getMessage());
+            return failed(command, why + "; cannot release the term: failed to write standby.signal: " + e.getMessage());
         }
         cluster.durable().change(standing -> standing.fence(command.term()));
         cluster.leases().end(command.term());
@@ -263,27 +266,27 @@ public final class Promotion {
         return failed(command, why);
     }
 
-    /// Tried again as long as the command is in force; told once a term.
+    /// Emits the failure event once per term. The promotion is retried as long as the command is current.
     private MoveResult failed(Decision.Promote command, String why) {
         if (command.term().isAbove(toldFailed)) {
             toldFailed = command.term();
             cluster.events()
                     .announce(
                             EventKind.PROMOTE_ERROR,
-                            Events.Said.failed("promotion under term " + command.term() + " failed: " + why));
+                            Events.Said.failed("Promotion in term " + command.term() + " failed: " + why));
         }
-        return MoveResult.failed("promotion under term " + command.term() + ": " + why);
+        return MoveResult.failed("promotion in term " + command.term() + " did not complete: " + why);
     }
 
-    /// Until the first checkpoint the control file shows the old timeline, and `pg_rewind` of the others would see
-    /// nothing to do.
+    /// Until the first checkpoint, the control file shows the old timeline, and `pg_rewind` on the other nodes
+    /// would find nothing to do.
     private void checkpointInBackground() {
         Thread.ofPlatform().daemon().name("checkpoint").start(() -> {
             try (Connection connection = server.postgres().connect(Duration.ofMinutes(10));
                     Statement statement = connection.createStatement()) {
                 statement.execute("CHECKPOINT");
             } catch (SQLException e) {
-                LOG.warn("the checkpoint after the promotion failed: {}", ServerContext.oneLine(e));
+                LOG.warn("Failed to run a checkpoint after the promotion: {}", ServerContext.oneLine(e));
             }
         });
     }

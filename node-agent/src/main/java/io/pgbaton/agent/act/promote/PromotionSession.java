@@ -10,8 +10,8 @@ import java.sql.SQLException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The session in which `pg_promote` is called and the server is asked how far it is: another one takes its place when
-/// it ends. What holds the promotion up is ended.
+/// The session that calls `pg_promote` and polls its progress. It reconnects if the connection is lost, and
+/// terminates sessions that block the promotion.
 final class PromotionSession {
 
     private static final Logger LOG = LoggerFactory.getLogger(PromotionSession.class);
@@ -35,7 +35,7 @@ final class PromotionSession {
         return new BlockingSessions(found.connection(), new ServerProcesses(server.directory()));
     }
 
-    /// What the server said when the session was taken.
+    /// Returns the server status from when the session was acquired.
     ServerStatus before() {
         return before;
     }
@@ -44,11 +44,12 @@ final class PromotionSession {
         server.postgres().promote(open.connection());
     }
 
-    /// `called` is when the promotion was, in nanoseconds.
+    /// Returns the current status. `calledAtNanos` is when `pg_promote` was called.
     ServerStatus look(long called) throws SQLException, IOException {
         ServerStatus seen = asked(called);
         if (seen.receiver().settingsTooLow()) {
-            // found behind a pause or in the old primary's tail; the next start is one with more
+            // Replay found this after a pause or in the old primary's WAL tail. The next start raises the
+            // settings.
             throw new IOException(seen.receiver().replayBlockedBy());
         }
         if (seen.role() != Role.PRIMARY) {
@@ -57,13 +58,12 @@ final class PromotionSession {
         return seen;
     }
 
-    /// The promotion goes on beside a session that ends, or has to wait: it is given up only when the server
-    /// hangs or is gone.
+    /// A lost or blocked session does not stop the promotion. It is abandoned only if the server hangs or is down.
     private ServerStatus asked(long called) throws SQLException {
         try {
             return open.query().ask();
         } catch (SQLException e) {
-            LOG.info("asks over another session how far the promotion is: {}", ServerContext.oneLine(e));
+            LOG.info("Reconnecting to check the progress of the promotion: {}", ServerContext.oneLine(e));
             open = another(called, e);
             ended.append(blockers.words());
             blockers = blockersOf(open);
@@ -84,7 +84,7 @@ final class PromotionSession {
         throw last;
     }
 
-    /// Which sessions were ended for it, to go on a sentence with.
+    /// Returns a clause about terminated sessions to append to a message.
     String ended() {
         return ended + blockers.words();
     }

@@ -11,8 +11,8 @@ import java.sql.SQLException;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/// One connection to the server, opened ahead and kept: an election does not wait for connecting, and a promotion
-/// is asked for over a connection that is older than the decision to ask (rule L6).
+/// A connection to the server that is opened ahead of need. An election then does not wait for a connection, and a
+/// promotion uses a connection that is older than the decision to promote (rule L6).
 public final class ReadySession {
 
     private final Postgres postgres;
@@ -24,10 +24,10 @@ public final class ReadySession {
         this.deadline = deadline;
     }
 
-    /// An open connection and what the server said over it just now.
+    /// An open connection and the status that was just read through it.
     record Open(Connection connection, StatusQuery query, WalReceivers receivers, ServerStatus first) {}
 
-    /// Uses quiet times to open one, and lets go of that of a server that is gone.
+    /// Opens the connection while the agent is idle, and closes it when the server has stopped.
     public void keep(Observation seen) {
         if (seen.state() != ServerState.RUNNING) {
             drop();
@@ -35,17 +35,17 @@ public final class ReadySession {
             try {
                 open = anew();
             } catch (SQLException e) {
-                // nobody needs it yet
+                // Not needed yet; the next call retries.
             }
         }
     }
 
-    /// For a short question by the thread that keeps it; not to be closed.
+    /// Returns the connection for a short query on the owning thread. The caller must not close it.
     public Connection lend() throws SQLException {
         return take().connection();
     }
 
-    /// Proven to work: one that broke while it was kept is replaced.
+    /// Returns a verified connection, replacing one that has broken.
     Open take() throws SQLException {
         Open kept = open;
         if (kept != null) {
@@ -66,7 +66,7 @@ public final class ReadySession {
         return fresh;
     }
 
-    /// The same of a server that is on its way up.
+    /// Like [#acquire], but retries while the server is starting.
     Open await(Duration patience) throws SQLException {
         long deadline = System.nanoTime() + patience.toNanos();
         while (true) {
@@ -106,7 +106,7 @@ public final class ReadySession {
         try {
             connection.close();
         } catch (SQLException e) {
-            // it is gone either way
+            // The connection is unusable either way.
         }
     }
 }

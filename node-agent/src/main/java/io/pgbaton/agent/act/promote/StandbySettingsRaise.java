@@ -11,13 +11,13 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Makes a standby fit for a promotion whose `max_connections`, or another such setting, is below its primary's:
-/// PostgreSQL replays nothing more there, and promotes it only after a restart with as much.
+/// Prepares a standby for promotion when `max_connections` or a similar setting is lower than on its primary.
+/// PostgreSQL stops replay in that case, and can only promote the standby after a restart with a high enough value.
 final class StandbySettingsRaise {
 
     private static final Logger LOG = LoggerFactory.getLogger(StandbySettingsRaise.class);
 
-    /// Longer than this, the next start is quicker at replaying than the stop is at writing.
+    /// Beyond this time, crash recovery at the next start is faster than finishing the shutdown.
     private static final Duration STOP = Duration.ofSeconds(15);
 
     private static final Duration KILL = Duration.ofSeconds(10);
@@ -32,14 +32,14 @@ final class StandbySettingsRaise {
         this.inherited = new InheritedSettingsRepair(body, voice);
     }
 
-    /// `found` itself when nothing is too low. Called before any lease is asked for: a server that is down must not
-    /// hold one.
+    /// Returns `found` unchanged if no setting is too low. Must be called before the lease is requested, because a
+    /// stopped server must not hold one.
     ReadySession.Open promotable(ReadySession.Open found) throws SQLException, IOException {
         if (!found.first().receiver().settingsTooLow()) {
             return found;
         }
         LOG.warn(
-                "{}: it is restarted with as much before it is promoted",
+                "Restarting PostgreSQL with higher settings before the promotion: {}",
                 found.first().receiver().replayBlockedBy());
         session.drop();
         Postgres postgres = body.postgres();

@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 
-/// Under which names the standbys of a set are waited for: those that they are attached under. A node that
-/// was renamed keeps its old name here until it is attached under the new one; where one confirmation is
-/// enough both count meanwhile, so that no commit waits for the change.
+/// The names to list in `synchronous_standby_names` for a set of standbys. A renamed node keeps its old name until
+/// it connects under the new one. If one acknowledgment is enough, both names are listed meanwhile, so that the
+/// rename blocks no commit.
 record SynchronousStandbyNames(int required, Map<NodeId, String> names) {
 
     SynchronousStandbyNames {
@@ -25,7 +25,8 @@ record SynchronousStandbyNames(int required, Map<NodeId, String> names) {
         return new SynchronousStandbyNames(synchronous.required(), names);
     }
 
-    /// `*` would let whoever streams confirm a commit: in place of such a name stands one that nobody may bear.
+    /// Replaces an unsafe name with a reserved one. `*`, for example, would let any replication client acknowledge
+    /// commits.
     private static String usable(NodeId node, String name) {
         return NodeName.isUsable(name) ? name : "pgbaton-node-" + node;
     }
@@ -34,8 +35,8 @@ record SynchronousStandbyNames(int required, Map<NodeId, String> names) {
         return List.copyOf(names.values());
     }
 
-    /// What to set while `before` is in force and `attached` tells who streams. A name that another node has
-    /// now is no longer anybody's old one.
+    /// Returns the names to set while `previous` is active. `attached` tests whether a name is streaming. An old
+    /// name that now belongs to another node is not kept.
     List<String> since(SynchronousStandbyNames before, Predicate<String> attached) {
         List<String> set = new ArrayList<>();
         names.forEach((node, name) -> {

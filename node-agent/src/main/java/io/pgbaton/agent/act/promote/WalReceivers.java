@@ -11,7 +11,7 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.Optional;
 
-/// What a standby receives its log with: a frozen one receives from nobody (rule F4).
+/// Stops a standby's WAL receiver. A frozen standby must not receive WAL from any node (rule F4).
 final class WalReceivers {
 
     private static final Duration PATIENCE = Duration.ofSeconds(2);
@@ -46,7 +46,7 @@ final class WalReceivers {
             if (!ended(PATIENCE.dividedBy(4))) {
                 terminate(statement);
                 if (!ended(PATIENCE)) {
-                    throw new IOException("the WAL receiver does not end");
+                    throw new IOException("the WAL receiver did not stop");
                 }
             }
         }
@@ -63,8 +63,8 @@ final class WalReceivers {
         return false;
     }
 
-    /// By its signal: `pg_terminate_backend` knows no WAL receivers. One goes on by itself while replay is paused. It
-    /// is a child of this session's postmaster, or a process that has got its pid since.
+    /// Sends a signal, because `pg_terminate_backend` does not handle WAL receivers, and a receiver keeps running
+    /// while replay is paused. The parent check guards against pid reuse.
     private static void terminate(Statement statement) throws SQLException {
         try (ResultSet row = statement.executeQuery(PIDS)) {
             while (row.next()) {

@@ -23,11 +23,11 @@ import java.time.Duration;
 import java.util.HexFormat;
 import java.util.Map;
 
-/// Fetches what the old primary's disk still holds and lays it behind the own log, where recovery reads it before
-/// it ends (rule F5a). Recovery reads `pg_wal` again before it honours a promotion, so no restart is needed.
+/// Fetches the WAL that remains on the old primary's disk and appends it to the local WAL (rule F5a). Recovery
+/// rereads `pg_wal` before it completes a promotion, so no restart is needed.
 public final class WalTailFetch {
 
-    /// Of an agent's answer, in bytes.
+    /// How much of the other agent's error response is read.
     private static final int MOST_WORDS = 200;
 
     private final AgentConfig.Local local;
@@ -40,7 +40,7 @@ public final class WalTailFetch {
         this.directory = directory;
     }
 
-    /// What came of it; `data` goes into the promotion's event.
+    /// The result of a fetch. `data` is added to the promotion event.
     record Rescued(boolean whole, String words, Map<String, String> data) {
 
         /// The bytes that were appended to the local WAL.
@@ -60,7 +60,7 @@ public final class WalTailFetch {
                 connection.setRequestProperty(GrantMessage.SIGNATURE, WalTailRequest.sign(local.secret(), query));
             }
             if (connection.getResponseCode() != HttpURLConnection.HTTP_OK) {
-                return missed("node " + tail.from() + " answered " + connection.getResponseCode() + ": "
+                return missed("node " + tail.from() + " returned HTTP " + connection.getResponseCode() + ": "
                         + whyNot(connection));
             }
             try (InputStream body =
@@ -72,25 +72,25 @@ public final class WalTailFetch {
         }
     }
 
-    /// Nothing of it stands in `pg_wal` before all of it is here and proven: recovery would replay it.
+    /// Writes nothing to `pg_wal` until the download is complete and verified, because recovery would replay it.
     private Rescued laidDown(InputStream body, HttpURLConnection connection, String query, FreezeAnswer.Position own)
             throws IOException {
         long promised = Math.max(0, connection.getContentLengthLong());
         Path aside = local.stateDirectory().resolve("tail");
         long room = Files.getFileStore(local.stateDirectory()).getUsableSpace();
         if (promised > room / 2) {
-            return missed("it has " + promised + " bytes, and there are " + room + " left for it and a copy");
+            return missed("not enough disk space: two copies of " + promised + " bytes are needed, and " + room + " bytes are free");
         }
         MessageDigest digest = WalTailRequest.digest();
         try {
             long bytes = Files.copy(new DigestInputStream(body, digest), aside, StandardCopyOption.REPLACE_EXISTING);
             if (bytes != promised) {
-                return missed("it broke off after " + bytes + " of " + promised + " bytes");
+                return missed("the download stopped after " + bytes + " of " + promised + " bytes");
             }
             String found = HexFormat.of().formatHex(digest.digest());
             if (!WalTailRequest.isGenuine(
                     local.secret(), query, found, connection.getHeaderField(GrantMessage.SIGNATURE))) {
-                return missed("it is not signed with this cluster's cluster_secret");
+                return missed("the response is not signed with this cluster's cluster_secret");
             }
             WalFiles files = WalFiles.of(directory, own.timeline());
             files.check(aside, own.furthest());
@@ -99,7 +99,7 @@ public final class WalTailFetch {
             }
             return new Rescued(
                     true,
-                    "the old primary's disk gave " + bytes + " more bytes of log",
+                    "fetched " + bytes + " more bytes of WAL from the old primary's disk",
                     Map.of("tail_bytes", Long.toString(bytes)));
         } finally {
             Files.deleteIfExists(aside);
@@ -112,8 +112,8 @@ public final class WalTailFetch {
         }
     }
 
-    /// Fetches once from the own agent, which refuses: the first use of HTTP costs a tenth of a second, and a
-    /// failover is no time for that.
+    /// Sends one request to the local agent, which rejects it. The first use of HTTP takes about 100 ms, which
+    /// should not happen during a failover.
     public static void rehearse(PeerHttp http) {
         try {
             HttpURLConnection connection = http.open(
@@ -121,18 +121,18 @@ public final class WalTailFetch {
             connection.getResponseCode();
             connection.disconnect();
         } catch (IOException | IllegalArgumentException e) {
-            // only slower then
+            // The first real fetch is only slower.
         }
     }
 
     private static Rescued missed(String why) {
         return new Rescued(
                 false,
-                "the end of the old primary's log could not be fetched (" + why + ")",
+                "failed to fetch the remaining WAL from the old primary (" + why + ")",
                 Map.of("tail_failed", why));
     }
 
-    /// Ends the reading when the time for all of it is over.
+    /// Fails a read once the deadline for the whole download has passed.
     private static final class Bounded extends java.io.FilterInputStream {
         private final long deadline;
 
@@ -144,7 +144,7 @@ public final class WalTailFetch {
         @Override
         public int read(byte[] buffer, int offset, int length) throws IOException {
             if (System.nanoTime() > deadline) {
-                throw new IOException("not whole within its time");
+                throw new IOException("the download timed out");
             }
             return super.read(buffer, offset, length);
         }

@@ -1,4 +1,4 @@
-/// Answers elections, and makes this server primary once it is chosen.
+/// Responds to elections and promotes the server when it is elected.
 @NullMarked
 package io.pgbaton.agent.act.promote;
 

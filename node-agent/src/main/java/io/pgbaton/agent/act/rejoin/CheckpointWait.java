@@ -17,16 +17,16 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// `pg_rewind` goes by the control files of both servers, and each shows a timeline only after a checkpoint of it.
-/// Both are asked for one; one that takes long, on a slow disk or a busy one, is waited for.
+/// Requests and waits for the checkpoints that `pg_rewind` needs. It reads the control files of both servers, and a
+/// control file shows a timeline only after a checkpoint on that timeline.
 final class CheckpointWait {
 
     private static final Logger LOG = LoggerFactory.getLogger(CheckpointWait.class);
 
-    /// PostgreSQL's own checkpoint after a promotion may take minutes; one that is asked for is at once.
+    /// PostgreSQL's own checkpoint after a promotion can take minutes, but a requested one is immediate.
     private static final Duration PATIENCE = Duration.ofSeconds(10);
 
-    /// From this version on `pg_rewind` sees a promotion without its first checkpoint.
+    /// From this version on, `pg_rewind` detects a promotion before its first checkpoint.
     private static final int SEES_PROMOTIONS = 160_000;
 
     private static final String CANCELED = "57014";
@@ -40,7 +40,7 @@ final class CheckpointWait {
                 new Sessions(body.config().server().replication().passfile()));
     }
 
-    /// What `pg_rewind` would take the own server for, that has diverged so.
+    /// Diagnoses the diverged local server as `pg_rewind` would see it.
     StandbyDiagnosis found(TimelineHistory.Divergence divergence) {
         Timeline own = divergence.timeline();
         var status = body.observer().last().status();
@@ -53,28 +53,27 @@ final class CheckpointWait {
         return over || shown.equals(own)
                 ? new StandbyDiagnosis.Diverged(divergence, shown)
                 : new StandbyDiagnosis.Unsettled(
-                        "the restartpoint of the server here is not over, without which pg_rewind"
-                                + " does not see that it is on timeline " + own + ": it is waited for");
+                        "waiting for a restartpoint on this server, which pg_rewind needs to detect timeline " + own);
     }
 
     private Timeline shown(Timeline otherwise) {
         return body.directory().control().map(ControlFile::timeline).orElse(otherwise);
     }
 
-    /// It makes the control file show all that it can. False when it may still do so: a server that refuses has
-    /// answered.
+    /// Requests a restartpoint to update the control file. Returns false if it may still be running, and true if it
+    /// completed or was rejected.
     private boolean restartpoint() {
         try {
             body.postgres().checkpoint(PATIENCE);
             return true;
         } catch (SQLException e) {
-            LOG.warn("no restartpoint before a rewind: {}", ServerContext.oneLine(e));
+            LOG.warn("Failed to run a restartpoint before the rewind: {}", ServerContext.oneLine(e));
             return SessionFailure.of(e) == SessionFailure.ANSWERED && !CANCELED.equals(SessionFailure.sqlState(e));
         }
     }
 
-    /// Before the first checkpoint of the source's timeline `pg_rewind` would rewind to the one before, and leave a
-    /// server that never starts. Empty when it is over.
+    /// Returns the reason to wait, or empty once the source has a checkpoint on its timeline. Before that,
+    /// `pg_rewind` would rewind to the previous timeline and leave a server that cannot start.
     Optional<String> unready(Conninfo source, String name, Timeline wanted, MoveScope turn)
             throws SQLException, IOException {
         if (shows(source, wanted, turn)) {
@@ -86,12 +85,12 @@ final class CheckpointWait {
                 return wanted;
             });
         } catch (SQLException e) {
-            LOG.info("{} makes no checkpoint when asked: {}", name, ServerContext.oneLine(e));
+            LOG.info("Failed to request a checkpoint on {}: {}", name, ServerContext.oneLine(e));
         }
         return shows(source, wanted, turn)
                 ? Optional.empty()
-                : Optional.of("the first checkpoint of " + name + " on timeline " + wanted
-                        + " is not over, without which pg_rewind does not see that timeline: it is waited for");
+                : Optional.of("waiting for the first checkpoint of " + name + " on timeline " + wanted
+                        + ", which pg_rewind needs to detect that timeline");
     }
 
     private boolean shows(Conninfo source, Timeline wanted, MoveScope turn) throws SQLException, IOException {

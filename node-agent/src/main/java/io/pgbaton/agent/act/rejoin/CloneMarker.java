@@ -7,8 +7,8 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.pgbaton.contracts.request.CloneOptions;
 import java.io.IOException;
 
-/// How a clone was asked for, as it stands in the marker of the rebuild: an agent that takes it up again makes it the
-/// same way.
+/// Encodes the clone options in the rebuild marker, so that a restarted agent repeats the clone with the same
+/// options.
 final class CloneMarker {
 
     private static final String CLONE = "clone";
@@ -23,7 +23,7 @@ final class CloneMarker {
         return options.areNone() ? CLONE : CLONE + " " + JSON.writeValueAsString(options);
     }
 
-    /// What nobody asked for has no options, nor has what an older agent began.
+    /// An automatic clone, or one started by an older agent, has no options.
     static CloneOptions read(String marker) {
         if (!marker.startsWith(CLONE + " ")) {
             return CloneOptions.NONE;

@@ -24,8 +24,8 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Replaces what is in the data directory: by rewinding it, or by a new base backup. A marker outside of it
-/// keeps a half rebuilt directory from being started.
+/// Rebuilds the data directory with a rewind or a new base backup. A marker outside the directory prevents a
+/// partially rebuilt server from being started.
 final class DataDirectoryRebuild {
 
     private static final Logger LOG = LoggerFactory.getLogger(DataDirectoryRebuild.class);
@@ -60,8 +60,9 @@ final class DataDirectoryRebuild {
         this.report = report;
     }
 
-    /// The server is down, cleanly. The other server's configuration is copied too, so ours is put back. A
-    /// rewind that has changed nothing, whatever its exit status, is a failure, and leaves a whole server.
+    /// Rewinds the server, which must be shut down cleanly. `pg_rewind` also copies the source's configuration, so
+    /// the local files are restored afterwards. A rewind that changes nothing is a failure regardless of its exit
+    /// status, and leaves the server intact.
     Postgres.Outcome rewind(Conninfo source, Timeline timeline) throws IOException, SQLException {
         own.keep();
         return whileMarked("rewind", Rebuild.REWIND, () -> {
@@ -70,10 +71,10 @@ final class DataDirectoryRebuild {
                 report.changedNothing();
                 own.forget();
                 server.state().rebuilt();
-                return Postgres.Outcome.failed("pg_rewind has changed nothing (" + rewound.words() + ")");
+                return Postgres.Outcome.failed("pg_rewind changed nothing (" + rewound.words() + ")");
             }
             if (rewound.done() && !effects.leadsTo(timeline)) {
-                return Postgres.Outcome.failed("pg_rewind has not led to timeline " + timeline);
+                return Postgres.Outcome.failed("pg_rewind did not rewind to timeline " + timeline);
             }
             if (rewound.done()) {
                 own.putInto(server.directory().path());
@@ -86,7 +87,7 @@ final class DataDirectoryRebuild {
 
     Postgres.Outcome backup(Conninfo source, CloneOptions options, Rebuild purpose) throws IOException, SQLException {
         if (server.config().server().replication().slots()) {
-            // from before the copy on: the one that is there may have lost its log
+            // Create the slot before the copy starts. An existing slot may have lost its WAL.
             upstreams.createSlot(source, replicationSettings.slot());
         }
         boolean whole = !own.areKept();
@@ -114,14 +115,14 @@ final class DataDirectoryRebuild {
                 trials.broken(progress.begun, copied.words());
             }
             if (copied.done() || whole) {
-                // else they are not in the data directory any more
+                // Otherwise the saved files are the only remaining copy.
                 own.forget();
             }
             return copied;
         });
     }
 
-    /// What was written during a long copy may have been more than a slot may hold back.
+    /// Recreates the slot if needed. A long copy may have produced more WAL than a slot is allowed to retain.
     private void keepSlot(Conninfo source) {
         if (!server.config().server().replication().slots()) {
             return;
@@ -129,24 +130,24 @@ final class DataDirectoryRebuild {
         try {
             upstreams.createSlot(source, replicationSettings.slot());
         } catch (SQLException e) {
-            LOG.warn("the replication slot cannot be looked after: {}", ServerContext.oneLine(e));
+            LOG.warn("Failed to check or recreate the replication slot: {}", ServerContext.oneLine(e));
         }
     }
 
-    /// Why a copy of `source` cannot be made here, known before anything is stopped or touched; empty when it
-    /// can.
+    /// Returns why `source` cannot be cloned to this node, or empty if it can. Checked before anything is stopped
+    /// or changed.
     Optional<String> obstacle(Conninfo source) throws SQLException, IOException {
         Optional<String> ownFiles = tooMuchOfItsOwn();
         return ownFiles.isPresent() ? ownFiles : copier.obstacle(source);
     }
 
-    /// The same of a rewind: what is not the cluster's has to be set aside first.
+    /// Returns why the node's own files cannot be saved before a rewind, or empty if they can.
     Optional<String> tooMuchOfItsOwn() {
         return own.obstacle();
     }
 
-    /// As it was asked for when it began; else from the backups where there are some, and from the server
-    /// itself when they fail.
+    /// Clones with the options of the interrupted clone, if any. Otherwise restores from the configured backups,
+    /// and falls back to `pg_basebackup` if that fails.
     Postgres.Outcome backup(Conninfo source, Rebuild purpose) throws IOException, SQLException {
         CloneOptions asked = CloneMarker.read(server.state().rebuildingHow());
         Postgres.Outcome copied = backup(source, asked, purpose);
@@ -155,12 +156,12 @@ final class DataDirectoryRebuild {
         if (copied.done() || !another) {
             return copied;
         }
-        LOG.warn("{}; a base backup is taken instead", copied.words());
+        LOG.warn("Failed to restore from a backup, falling back to pg_basebackup: {}", copied.words());
         return backup(source, asked.by(CloneOptions.Tool.PG_BASEBACKUP), purpose);
     }
 
-    /// What an agent that ended in the middle of a rebuild left behind: half a copy is removed, so that it is
-    /// made anew; a whole one is put in its place. True when that was done.
+    /// Cleans up after an agent that stopped during a rebuild. A partial copy is removed, and a complete one is
+    /// moved into place. Returns true if a complete copy was installed.
     boolean cleanUp() {
         try {
             if (!server.state().halfRebuilt()) {
@@ -174,10 +175,10 @@ final class DataDirectoryRebuild {
                 return true;
             }
             if (found == Copier.Found.HALF) {
-                LOG.info("half a copy, left by an earlier agent, is removed");
+                LOG.info("Removed a partial copy left by a previous agent process");
             }
         } catch (IOException e) {
-            LOG.warn("what an earlier agent left of a copy cannot be removed: {}", ServerContext.oneLine(e));
+            LOG.warn("Failed to remove a partial copy left by a previous agent process: {}", ServerContext.oneLine(e));
         }
         return false;
     }
@@ -211,7 +212,7 @@ final class DataDirectoryRebuild {
         }
     }
 
-    /// In every heartbeat, and in the log every tenth percent once.
+    /// Reports progress in every heartbeat, and logs it every 10 percent.
     private final class Progress {
         private int said = -1;
         private volatile boolean begun;
@@ -225,7 +226,7 @@ final class DataDirectoryRebuild {
             if (now.percent() / 10 > said) {
                 said = now.percent() / 10;
                 LOG.info(
-                        "clone: {} %, {} of {} MB, {} MB/s",
+                        "Clone progress: {} %, {} of {} MB, {} MB/s",
                         now.percent(), now.copiedBytes() >> 20, now.totalBytes() >> 20, now.bytesPerSecond() >> 20);
             }
         }

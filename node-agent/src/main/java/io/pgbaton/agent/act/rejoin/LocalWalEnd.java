@@ -11,8 +11,9 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
-/// Where this server's own log ends: known of a crashed one only when it has replayed what it has, that is when
-/// replay has not moved for a while and does not wait for `recovery_min_apply_delay`, or when it streams anyway.
+/// Waits until the end of the local WAL is known. After a crash, it is known only once the server has replayed
+/// everything. That is assumed when the server streams, or when replay has been idle for a while and is not waiting
+/// for `recovery_min_apply_delay`.
 final class LocalWalEnd {
 
     private static final long STANDS_STILL_NANOS = Duration.ofMillis(300).toNanos();
@@ -25,7 +26,7 @@ final class LocalWalEnd {
         this.observer = observer;
     }
 
-    /// Waits for it, but no longer than `patience`, nor when `givesWay` says that something else is asked.
+    /// Returns whether replay finished before the timeout and before `cancelled` became true.
     boolean reached(Duration patience, BooleanSupplier givesWay) {
         return Pause.until(() -> givesWay.getAsBoolean() || standsStill(observer.look()), patience, 50)
                 && !givesWay.getAsBoolean();

@@ -13,8 +13,8 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// What was tried to bring this node back. It is on disk, so that an agent that is started again goes on from
-/// there. A base backup counts from its first bytes on, however it ends.
+/// Records the attempts to rejoin this node. They are persisted, so that a restarted agent continues where it left
+/// off. A base backup is counted as soon as it has copied data, whatever its result.
 final class RejoinAttempts {
 
     private static final Logger LOG = LoggerFactory.getLogger(RejoinAttempts.class);
@@ -28,12 +28,13 @@ final class RejoinAttempts {
     private boolean pauseIsOver;
     private String failure = "";
 
-    /// `inForce` answers the view's term: a new primary may have what the one before lacked.
+    /// `currentTerm` supplies the view's term. A new term resets the backoff, because a new primary may have what
+    /// the previous one lacked.
     RejoinAttempts(Path stateDirectory, Supplier<Term> inForce) {
         this.file = new TriedRemediesFile(stateDirectory);
         this.inForce = inForce;
         this.known = file.read();
-        // a clock that was set back makes the pause begin anew, and no longer than that
+        // If the clock was set back, the backoff starts again but does not get longer.
         long ago = known.last()
                 .map(last -> Math.max(0, System.currentTimeMillis() - last.atMillis()))
                 .orElse(0L);
@@ -44,14 +45,14 @@ final class RejoinAttempts {
         return known.tried();
     }
 
-    /// It streams: what was tried has helped.
+    /// Called when the server is streaming.
     synchronized void arrived() {
         failure = "";
         remember(TriedRemediesFile.Entry.NOTHING);
     }
 
-    /// An operator asks for a way back: the pause between two base backups is over. One whose request was heeded
-    /// before the last base backup asks for nothing new, also when the agent has forgotten it.
+    /// Skips the backoff between two base backups for an operator's request. A request that was already handled
+    /// before the last base backup does not skip it, even after an agent restart.
     synchronized void askedAnew(RequestId request) {
         asked = request.toString();
         pauseIsOver = known.last().filter(last -> last.request().equals(asked)).isEmpty();
@@ -61,18 +62,18 @@ final class RejoinAttempts {
         remember(new TriedRemediesFile.Entry(known.tried().rewindOf(finding), known.last()));
     }
 
-    /// The first bytes have come.
+    /// Called when the first bytes have been copied.
     synchronized void cloning() {
         ended(known.tried().brokenClone());
     }
 
-    /// One that was taken, and is in place.
+    /// Called when a clone is complete and in place.
     synchronized void cloned(TriedRemedies before) {
         failure = "";
         ended(before.anotherClone());
     }
 
-    /// `why` is told as long as the next one waits. One that had not begun changes nothing else.
+    /// `reason` is reported during the backoff. A clone that copied nothing is not counted.
     synchronized void broken(boolean begun, String why) {
         failure = why;
         if (begun) {
@@ -87,7 +88,7 @@ final class RejoinAttempts {
                 now, Optional.of(new TriedRemediesFile.LastClone(inForce.get(), System.currentTimeMillis(), asked))));
     }
 
-    /// `Long.MAX_VALUE` when the next one need not wait.
+    /// Returns `Long.MAX_VALUE` if no backoff applies.
     synchronized long millisSinceClone() {
         boolean counts = !pauseIsOver
                 && known.last()
@@ -96,9 +97,9 @@ final class RejoinAttempts {
         return counts ? (System.nanoTime() - lastAt) / MILLION : Long.MAX_VALUE;
     }
 
-    /// How the last base backup failed, to follow another clause; empty when it did not, or nobody knows.
+    /// Returns the last clone failure as a clause to append to a message, or an empty string if there is none.
     synchronized String lastFailure() {
-        return failure.isEmpty() ? "" : " (the last one: " + failure + ")";
+        return failure.isEmpty() ? "" : " (last failure: " + failure + ")";
     }
 
     private void remember(TriedRemediesFile.Entry now) {
@@ -106,7 +107,7 @@ final class RejoinAttempts {
             try {
                 file.write(now);
             } catch (IOException e) {
-                LOG.warn("what was tried cannot be written down: {}", ServerContext.oneLine(e));
+                LOG.warn("Failed to save the record of rejoin attempts: {}", ServerContext.oneLine(e));
             }
             known = now;
         }

@@ -25,13 +25,13 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Brings back a server that does not stream: does what [Remedies] says about what is wrong with it until it streams
-/// again (rule R2).
+/// Rejoins a server that is not streaming, by applying the [Remedies] for its diagnosis until it streams again
+/// (rule R2).
 final class RejoinProcedure {
 
     private static final Logger LOG = LoggerFactory.getLogger(RejoinProcedure.class);
 
-    /// How often it is looked whether an upstream can send what comes next.
+    /// How often to check whether the upstream can provide the next WAL.
     private static final long BESIDE_MILLIS = 1_000;
 
     private static final String HALF_REBUILT = "half rebuilt";
@@ -43,7 +43,7 @@ final class RejoinProcedure {
     private final CheckpointWait checkpoints;
     private final RejoinReport report;
 
-    /// What it is made of. `start` starts the server, whom it streams from.
+    /// The collaborators of the procedure. `start` starts the server with a given upstream.
     record Steps(
             ReplicationSettings replicationSettings,
             TimelineComparison timelines,
@@ -56,7 +56,7 @@ final class RejoinProcedure {
         MoveResult once(Move.Source source);
     }
 
-    /// One way back: to whom, and what is known of its history.
+    /// One rejoin attempt: its upstream and what is known about the upstream's timeline history.
     private record Attempt(Move.Rejoin move, Optional<TimelineComparison.Plan> plan, MoveScope scope) {
         NodeId upstream() {
             return move.upstream();
@@ -76,7 +76,7 @@ final class RejoinProcedure {
     MoveResult comeBack(Move.Rejoin move, MoveScope scope) throws SQLException, IOException {
         Attempt attempt = new Attempt(move, Optional.empty(), scope);
         if (server.state().halfRebuilt()) {
-            return carryOut(new StandbyDiagnosis.Lost(HALF_REBUILT, "the data directory was half rebuilt"), attempt);
+            return carryOut(new StandbyDiagnosis.Lost(HALF_REBUILT, "the data directory is only partially rebuilt"), attempt);
         }
         if (server.observer().last().state() == ServerState.STARTING) {
             Optional<StandbyDiagnosis> missing = steps.attachment().missingAtStart(move.upstream(), scope);
@@ -85,7 +85,7 @@ final class RejoinProcedure {
             }
             return missing.isPresent()
                     ? carryOut(missing.get(), attempt)
-                    : MoveResult.failed("recovery waits for log, and " + name(move.upstream()) + " has it");
+                    : MoveResult.failed("recovery is waiting for WAL that " + name(move.upstream()) + " still has");
         }
         MoveResult readable = server.observer().last().state() == ServerState.RUNNING
                 ? MoveResult.DONE
@@ -97,21 +97,22 @@ final class RejoinProcedure {
         if (!new LocalWalEnd(server.observer()).reached(server.patience().rejoin(), scope::isOver)) {
             return scope.isOver()
                     ? MoveResult.GAVE_WAY
-                    : MoveResult.failed("recovery has not come to its end within node_rejoin_timeout");
+                    : MoveResult.failed("recovery did not finish within node_rejoin_timeout");
         }
         Optional<TimelineComparison.Plan> plan =
                 steps.timelines().plan(new TimelineComparison.Target(move.upstream(), false), scope);
         return plan.isEmpty() ? MoveResult.GAVE_WAY : comeBack(move, plan.get(), scope);
     }
 
-    /// The server runs and has replayed what it has.
+    /// Continues with a server that is running and has replayed all of its local WAL.
     MoveResult comeBack(Move.Rejoin move, TimelineComparison.Plan plan, MoveScope scope)
             throws SQLException, IOException {
         StandbyDiagnosis finding = steps.inspection().inspect(plan, scope);
         return scope.isOver() ? MoveResult.GAVE_WAY : carryOut(finding, new Attempt(move, Optional.of(plan), scope));
     }
 
-    /// It was to stream from `plan`'s upstream and does not: with what the upstream lacks, there is more to do.
+    /// Called when the server failed to stream from the plan's upstream. Applies a remedy if the upstream lacks the
+    /// required WAL.
     MoveResult afterAll(Move.Rejoin move, TimelineComparison.Plan plan, MoveResult notAttached, MoveScope scope)
             throws SQLException, IOException {
         Optional<StandbyDiagnosis> missing = steps.attachment().missingNow(plan, scope);
@@ -146,7 +147,8 @@ final class RejoinProcedure {
                 : back(attached, attempt.upstream(), "");
     }
 
-    /// Until its upstream can send what comes next, which is looked at again and again (see [StandbyMoves#follow]).
+    /// Streams from the primary until the upstream can provide the next WAL, which is rechecked periodically (see
+    /// [StandbyMoves#follow]).
     private MoveResult followedFirst(NodeId primary, String why, Attempt attempt) throws SQLException, IOException {
         ClusterView view = cluster.decisions().log().view();
         Observation seen = server.observer().look();
@@ -157,7 +159,7 @@ final class RejoinProcedure {
         MoveResult attached = attempt.plan().isPresent()
                 ? steps.attachment().attach(attempt.plan().get().by(primary), attempt.scope())
                 : steps.attachment().attachAtStart(primary, attempt.scope());
-        return back(attached, primary, why + ": it catches up there first");
+        return back(attached, primary, why + "; catching up from the primary first");
     }
 
     private MoveResult rewound(StandbyDiagnosis.Diverged finding, Attempt attempt) throws SQLException, IOException {
@@ -210,7 +212,7 @@ final class RejoinProcedure {
         if (obstacle.isPresent()) {
             return MoveResult.failed(why + "; " + obstacle.get());
         }
-        LOG.info("cloned anew: {}", why);
+        LOG.info("Cloning this node again: {}", why);
         Postgres.Outcome stopped = stop();
         if (!stopped.done() && server.observer().last().state() == ServerState.RUNNING) {
             return MoveResult.failed(stopped.words());
@@ -252,7 +254,7 @@ final class RejoinProcedure {
         return new RejoinRecord.Rebuild(RejoinRecord.Method.CLONE, why, reason);
     }
 
-    /// One that an earlier run of the agent began, and this one took up again.
+    /// Marks a pending clone request as done. A previous agent process may have started that clone.
     private void cloneCarriedOut() throws IOException {
         RequestId request = cluster.decisions()
                 .log()
@@ -268,7 +270,7 @@ final class RejoinProcedure {
     private MoveResult back(MoveResult result, NodeId upstream, String remark) {
         if (result instanceof MoveResult.Done) {
             trials.arrived();
-            report.rejoined("standby of " + name(upstream) + " again", remark);
+            report.rejoined("Rejoined as a standby of " + name(upstream), remark);
         }
         return result;
     }

@@ -35,7 +35,7 @@ final class RejoinReport {
     /// The record before the current rebuild started.
     private RejoinRecord beforeRebuild = RejoinRecord.EMPTY;
 
-    /// [#arrived] emitted `node_rejoin` and the node has been healthy since. A pending move must not contradict it.
+    /// [#healthy] emitted `node_rejoin` and the node has been healthy since. A pending move must not contradict it.
     private boolean justReported;
 
     /// The file's content. `id` changes with `record` and identifies the event, so a repeated event is a duplicate.
@@ -168,7 +168,7 @@ final class RejoinReport {
         RejoinRecord record = sent.record();
         if (!record.pendingClone().isEmpty()) {
             events.announce(
-                    EventKind.STANDBY_CLONE, sent.id(), Events.Said.well(record.pendingClone() + ", and it streams"));
+                    EventKind.STANDBY_CLONE, sent.id(), Events.Said.well(record.pendingClone() + "; the standby is streaming"));
         }
         if (record.wasRebuilt()) {
             events.announce(

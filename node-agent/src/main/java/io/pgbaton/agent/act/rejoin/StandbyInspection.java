@@ -12,7 +12,7 @@ import java.io.IOException;
 import java.sql.SQLException;
 import java.util.Optional;
 
-/// Finds what keeps the server here from streaming.
+/// Diagnoses why the local server is not streaming.
 final class StandbyInspection {
 
     private final ServerContext server;
@@ -27,28 +27,29 @@ final class StandbyInspection {
         this.trials = trials;
     }
 
-    /// What a start that failed says, when no further one can be different.
+    /// Returns a diagnosis for a failed start if retrying cannot succeed.
     Optional<StandbyDiagnosis.Lost> unusable(MoveResult.Failed start) {
         if (server.directory().logIsGone()) {
-            return Optional.of(new StandbyDiagnosis.Lost("no log", "the log of the server here is gone"));
+            return Optional.of(new StandbyDiagnosis.Lost("no log", "the WAL of this server is missing"));
         }
         if (RecoveryFailure.isFinal(start.why())) {
             return Optional.of(new StandbyDiagnosis.Lost(
-                    "unusable", "the server here cannot recover from its own log (" + start.why() + ")"));
+                    "unusable", "this server cannot recover from its own WAL (" + start.why() + ")"));
         }
         return trials.tried().isRewound()
                 ? Optional.of(new StandbyDiagnosis.Lost(
                         "unusable after a rewind",
-                        "the server does not start since it was rewound (" + start.why() + ")"))
+                        "the server fails to start after the rewind (" + start.why() + ")"))
                 : Optional.empty();
     }
 
-    /// The server runs and has replayed what it has; `plan` says how it compares with the primary.
+    /// Diagnoses a server that is running and has replayed all of its local WAL. `plan` compares it with the
+    /// primary.
     StandbyDiagnosis inspect(TimelineComparison.Plan plan, MoveScope scope) throws SQLException, IOException {
         if (plan.taken().isPresent()) {
             ClusterView.Opened own = plan.taken().get();
-            String opened = own.term().isAbove(Term.NONE) ? "under term " + own.term() : "by no election";
-            String what = "timeline " + own.timeline() + " was opened " + opened + " here";
+            String opened = own.term().isAbove(Term.NONE) ? "in term " + own.term() : "without an election";
+            String what = "timeline " + own.timeline() + " was created " + opened + " on this node";
             return new StandbyDiagnosis.Lost(
                     Reason.TIMELINE_TAKEN.name(), what + ": " + Reason.TIMELINE_TAKEN.meaning());
         }

@@ -32,8 +32,8 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 
-/// Makes this server a standby of another: by a reload when its log is a part of the other's history, else by
-/// rewinding, else by a new base backup (rules F8, R2).
+/// Makes this server a standby of another node: with a reload if its WAL is part of that node's history, otherwise
+/// with a rewind, and as a last resort with a new base backup (rules F8, R2).
 public final class StandbyMoves {
 
     private static final Duration START = Duration.ofSeconds(60);
@@ -76,17 +76,17 @@ public final class StandbyMoves {
                 report);
     }
 
-    /// It streams from the view's primary, on its timeline: whatever was tried has helped.
+    /// Called when the server streams on the timeline of the view's primary, or is itself primary.
     public void arrived() {
         trials.arrived();
         Observation seen = server.observer().last();
         String standby = upstreamOf(seen, cluster.decisions().log().view())
-                .map(upstream -> "standby of " + name(upstream) + " again")
-                .orElse("standby again");
-        report.arrived(seen.runsAs(Role.PRIMARY) ? "promoted before its rejoin completed" : standby);
+                .map(upstream -> "Rejoined as a standby of " + name(upstream))
+                .orElse("Rejoined as a standby");
+        report.arrived(seen.runsAs(Role.PRIMARY) ? "Promoted before the rejoin completed" : standby);
     }
 
-    /// For how long a server that starts has waited for log that lies nowhere here.
+    /// Returns how long a starting server has been waiting for WAL that is not available locally.
     public long waitsAtStartMillis() {
         return attachment.waitsAtStartMillis();
     }
@@ -96,24 +96,25 @@ public final class StandbyMoves {
         report.detached();
     }
 
-    /// A clone that was asked for is told of when its server streams, or does not start.
+    /// A requested clone is reported only when its server streams or fails to start.
     public boolean hasUntoldClone() {
         return report.hasPendingClone();
     }
 
-    /// An operator asks for a way back.
+    /// Called when an operator requests a rejoin or a clone.
     public void askedAnew(RequestId request) {
         trials.askedAnew(request);
     }
 
-    /// Before the first move of a run.
+    /// Called once, before the agent's first move.
     public void cleanUp() {
         if (rebuild.cleanUp() && report.lastRebuild().method() != RejoinRecord.Method.CLONE) {
-            report.cloned("the copy that an earlier run of the agent had taken is in place");
+            report.cloned("Clone finished: installed the copy taken by a previous agent process");
         }
     }
 
-    /// R4: what cannot be told apart by its number is compared first, when the server is up.
+    /// Starts the server. If its timeline number is ambiguous, it starts without an upstream so that the timelines
+    /// can be compared first (rule R4).
     public MoveResult start(Move.Source source, MoveScope scope) {
         boolean inDoubt = source instanceof Move.From
                 && lineage.isInDoubt(
@@ -134,7 +135,7 @@ public final class StandbyMoves {
         try {
             return procedure.carryOut(unusable.get(), new Move.Rejoin(upstream, allowed), scope);
         } catch (SQLException | IOException e) {
-            return MoveResult.failed("cannot clone " + name(upstream) + ": " + ServerContext.oneLine(e));
+            return MoveResult.failed("cannot clone from " + name(upstream) + ": " + ServerContext.oneLine(e));
         }
     }
 
@@ -142,7 +143,7 @@ public final class StandbyMoves {
         try {
             Optional<String> wrong = inheritedSettings.beforeStart();
             if (wrong.isPresent()) {
-                return MoveResult.failed("start: " + wrong.get());
+                return MoveResult.failed(wrong.get());
             }
             server.postgres().configure(replicationSettings.always());
             switch (source) {
@@ -156,7 +157,7 @@ public final class StandbyMoves {
             cluster.heartbeats().beat();
             return started.done() ? MoveResult.DONE : MoveResult.failed(started.words());
         } catch (SQLException | IOException e) {
-            return MoveResult.failed("start: " + ServerContext.oneLine(e));
+            return MoveResult.failed(ServerContext.oneLine(e));
         }
     }
 
@@ -187,25 +188,25 @@ public final class StandbyMoves {
         } catch (SQLException | IOException e) {
             return isTurnedAway(server.observer().last())
                     ? followUnasked(move.upstream())
-                    : MoveResult.failed("cannot follow " + name(move.upstream()) + ": " + ServerContext.oneLine(e));
+                    : MoveResult.failed(ServerContext.oneLine(e));
         }
     }
 
-    /// Its server lets no agent in, as when a role was locked before the failover: what a person mends on the
-    /// new primary reaches it only by streaming. A receiver whose log has diverged gets an error and nothing
-    /// else; where a timeline's number was taken (rule R4), it would not.
+    /// Changes the upstream of a server that rejects the agent's connections, for example because the role was
+    /// locked before the failover. A fix on the new primary can only reach it through streaming. This is safe for
+    /// diverged WAL, where the receiver just gets an error, but not if the timeline number was reused (rule R4).
     private MoveResult followUnasked(NodeId upstream) {
         if (lineage.isInDoubt(
                 cluster.decisions().log().view(), server.directory().highestTimeline())) {
-            return MoveResult.failed("cannot follow " + name(upstream)
-                    + ": the server here does not let its agent in, and may have a timeline of its own");
+            return MoveResult.failed(
+                    "this server rejects the agent's connections, and its timeline may have diverged from that of " + name(upstream));
         }
         try {
             server.directory().autoConf().set(replicationSettings.following(conninfo(upstream)));
             Postgres.Outcome heard = server.postgres().reload();
             return heard.done() ? MoveResult.DONE : MoveResult.failed(heard.words());
         } catch (IOException e) {
-            return MoveResult.failed("cannot follow " + name(upstream) + ": " + ServerContext.oneLine(e));
+            return MoveResult.failed(ServerContext.oneLine(e));
         }
     }
 
@@ -217,7 +218,7 @@ public final class StandbyMoves {
         try {
             return procedure.comeBack(move, scope);
         } catch (SQLException | IOException e) {
-            return MoveResult.failed("cannot rejoin " + name(move.upstream()) + ": " + ServerContext.oneLine(e));
+            return MoveResult.failed(ServerContext.oneLine(e));
         }
     }
 
@@ -225,7 +226,7 @@ public final class StandbyMoves {
         long left = Remedies.pauseMillis(trials.tried(), trials.millisSinceClone());
         if (left > 0) {
             return MoveResult.failed(
-                    "the next base backup waits, " + trials.tried().clones() + " broke off" + trials.lastFailure());
+                    "waiting before the next base backup, after " + trials.tried().clones() + " failed" + trials.lastFailure());
         }
         try {
             Conninfo source = conninfo(move.upstream());
@@ -236,14 +237,15 @@ public final class StandbyMoves {
             if (move.request() != null) {
                 server.state().cloned(move.request());
             }
-            report.cloned(taken.words() + " from " + name(move.upstream()));
+            report.cloned("Cloned from " + name(move.upstream()) + ": " + taken.words());
             return MoveResult.DONE;
         } catch (SQLException | IOException e) {
-            return MoveResult.failed("cannot clone " + name(move.upstream()) + ": " + ServerContext.oneLine(e));
+            return MoveResult.failed(ServerContext.oneLine(e));
         }
     }
 
-    /// It follows a failover when it was there before: `before` is the term it acted under until now.
+    /// The event is a failover follow only if the node was a member before the failover. `previousTerm` is the term
+    /// it had adopted until then.
     private void announceFollow(NodeId upstream, Term before) {
         ClusterView view = cluster.decisions().log().view();
         boolean failedOver = view.policy()
@@ -254,7 +256,7 @@ public final class StandbyMoves {
         EventKind kind = view.isPrimary(upstream) && failedOver && wasThere
                 ? EventKind.FAILOVER_FOLLOW
                 : EventKind.STANDBY_FOLLOW;
-        cluster.events().announce(kind, Events.Said.well("streams from " + name(upstream), facts(view, upstream)));
+        cluster.events().announce(kind, Events.Said.well("Streaming from " + name(upstream), facts(view, upstream)));
     }
 
     private static Map<String, String> facts(ClusterView view, NodeId upstream) {
@@ -274,7 +276,7 @@ public final class StandbyMoves {
         return cluster.decisions().log().view().nameOf(node);
     }
 
-    /// The same also of a server that lets nobody ask.
+    /// Returns the configured upstream, even if the server rejects the agent's connections.
     public Optional<NodeId> upstreamOf(Observation seen) {
         ClusterView view = cluster.decisions().log().view();
         return isTurnedAway(seen)
@@ -285,7 +287,7 @@ public final class StandbyMoves {
                 : upstreamOf(seen, view);
     }
 
-    /// Which node the server is set to stream from, by the view.
+    /// Returns the member of the view that the server is configured to stream from.
     public static Optional<NodeId> upstreamOf(Observation seen, ClusterView view) {
         return seen.status() == null
                 ? Optional.empty()

@@ -20,7 +20,7 @@ import java.io.IOException;
 import java.sql.SQLException;
 import java.util.Optional;
 
-/// Compares this server's log with the primary's history: whether it is a part of it (rules F8, R2, R4).
+/// Determines whether this server's WAL is part of the primary's timeline history (rules F8, R2, R4).
 final class TimelineComparison {
 
     private final ServerContext server;
@@ -44,9 +44,12 @@ final class TimelineComparison {
         this.logs = new WalComparison(Sessions.of(server.config()), server.directory());
     }
 
-    /// `source` is the primary, whose history decides; `upstream` is whom to stream from; `taken` is an own
-    /// timeline whose number the source has for another one; `timeline` is the source's; `own` is where this
-    /// server is.
+    /// The result of the comparison.
+    ///
+    /// @param upstream the node to stream from
+    /// @param source the primary, whose history is authoritative
+    /// @param positions the primary's timeline and this server's position
+    /// @param reusedTimeline a local timeline whose number the primary uses for a different timeline
     record Plan(
             NodeId upstream,
             NodeId source,
@@ -58,7 +61,8 @@ final class TimelineComparison {
             return taken.isEmpty() && divergence.isEmpty();
         }
 
-        /// Another standby may have to follow a new timeline first itself, and need not have all the log.
+        /// Whether the upstream is the primary. Another standby may not have switched timelines yet, or may lack
+        /// some WAL.
         boolean isDirect() {
             return upstream.equals(source);
         }
@@ -70,11 +74,11 @@ final class TimelineComparison {
 
     record Course(Timeline timeline, FreezeAnswer.Position own) {}
 
-    /// Whom to stream from, and whether what this agent has seen of its timelines is enough (see
+    /// The node to stream from, and whether the agent's record of the local timelines is sufficient (see
     /// [Lineage#kinship]).
     record Target(NodeId upstream, boolean trusting) {}
 
-    /// Empty when `scope` was over before the primary had answered.
+    /// Returns empty if `scope` was canceled before the primary responded.
     Optional<Plan> plan(Target target, MoveScope scope) throws SQLException, IOException {
         ClusterView view = cluster.decisions().log().view();
         NodeId source = view.primary().orElse(target.upstream());
@@ -98,10 +102,10 @@ final class TimelineComparison {
             throws IOException {
         Observation seen = server.observer().look();
         if (seen.systemId() != null && !seen.systemId().equals(theirs.systemId())) {
-            throw new IOException(view.nameOf(source) + " is database system " + theirs.systemId()
-                    + ", the data directory here is " + seen.systemId());
+            throw new IOException(view.nameOf(source) + " has system identifier " + theirs.systemId()
+                    + ", but the local data directory has " + seen.systemId());
         }
-        return ElectionResponder.position(seen).orElseThrow(() -> new IOException("the server here does not answer"));
+        return ElectionResponder.position(seen).orElseThrow(() -> new IOException("the local server is not responding"));
     }
 
     private Optional<Lineage.Kinship> kinship(

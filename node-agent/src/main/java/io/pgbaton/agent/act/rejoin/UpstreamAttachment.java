@@ -34,7 +34,8 @@ import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Has the server stream from another, and sees that it does: log received from that upstream, on that timeline.
+/// Configures the server to stream from an upstream, and verifies that it receives WAL from that upstream on the
+/// expected timeline.
 final class UpstreamAttachment {
 
     private final ServerContext server;
@@ -78,7 +79,7 @@ final class UpstreamAttachment {
                 server.patience().follow());
     }
 
-    /// The same of a server that lets nobody in yet: it reads the file.
+    /// Like [#attach], for a server that does not accept connections yet. Writes the configuration file directly.
     MoveResult attachAtStart(NodeId node, MoveScope scope) throws SQLException, IOException {
         Conninfo upstream = conninfo(node);
         if (server.config().server().replication().slots()
@@ -93,7 +94,7 @@ final class UpstreamAttachment {
                 : MoveResult.failed(read.words());
     }
 
-    /// `timeline` is empty where any will do.
+    /// Waits until the server streams from `upstream`. An empty `timeline` accepts any timeline.
     MoveResult until(Optional<Timeline> timeline, Conninfo upstream, MoveScope scope, Duration patience) {
         Optional<Lsn> before = replayed(server.observer().look());
         boolean attached = Pause.until(
@@ -103,8 +104,8 @@ final class UpstreamAttachment {
         }
         if (!attached) {
             boolean getsOn = !replayed(server.observer().last()).equals(before);
-            return MoveResult.failed("not attached within " + patience.toSeconds() + " s"
-                    + (getsOn ? ", but it replays what it finds" : ""));
+            return MoveResult.failed("streaming did not start within " + patience.toSeconds() + " s"
+                    + (getsOn ? ", although WAL replay is progressing" : ""));
         }
         ClusterView view = cluster.decisions().log().view();
         cluster.durable().change(standing -> standing.adopt(view.term(), view.version()));
@@ -125,7 +126,7 @@ final class UpstreamAttachment {
         return ElectionResponder.position(seen).map(position -> position.replayed());
     }
 
-    /// Before it is tried: whether the upstream has what comes after the own log. Nothing is said where an
+    /// Checks, before attaching, whether the upstream has the WAL that follows the local WAL. Reports nothing if an
     /// archive may have it.
     Optional<StandbyDiagnosis> missing(TimelineComparison.Plan plan, MoveScope scope) throws SQLException, IOException {
         FreezeAnswer.Position own = plan.course().own();
@@ -135,7 +136,8 @@ final class UpstreamAttachment {
                         .filter(found -> !(found instanceof StandbyDiagnosis.InArchive));
     }
 
-    /// After it was tried in vain: whether it has what recovery is at. One that still gets on lacks nothing.
+    /// Checks, after a failed attach, whether the upstream has the WAL at the replay position. Reports nothing
+    /// while replay is progressing.
     Optional<StandbyDiagnosis> missingNow(TimelineComparison.Plan plan, MoveScope scope)
             throws SQLException, IOException {
         Observation seen = server.observer().look();
@@ -151,8 +153,8 @@ final class UpstreamAttachment {
                 : missing(plan.upstream(), at.get(), at.get().replayed(), scope);
     }
 
-    /// The same of a server that lets nobody in, since its recovery waits for log that lies nowhere here. One
-    /// that follows nobody will get it from an archive, or never.
+    /// The same check for a server that does not accept connections because recovery is waiting for missing WAL.
+    /// Without an upstream, that WAL can only come from an archive.
     Optional<StandbyDiagnosis> missingAtStart(NodeId upstream, MoveScope scope) throws SQLException, IOException {
         Optional<WalAvailability.Need> need = startup.need();
         if (need.isEmpty()) {
@@ -161,16 +163,16 @@ final class UpstreamAttachment {
         boolean alone =
                 server.directory().autoConf().get("primary_conninfo").orElse("").isEmpty();
         return alone
-                ? Optional.of(lost(need.get(), "recovery lacks the log from " + need.get() + " on"))
+                ? Optional.of(lost(need.get(), "recovery needs WAL from " + need.get() + " onward, which is not available"))
                 : missing(upstream, need.get(), scope);
     }
 
-    /// For how long it has waited so.
+    /// Returns how long recovery has been waiting for missing WAL.
     long waitsAtStartMillis() {
         return startup.waitsMillis();
     }
 
-    /// A receiver asks for whole segments.
+    /// Rounds down to the start of the segment, because a WAL receiver requests whole segments.
     private Optional<StandbyDiagnosis> missing(NodeId upstream, FreezeAnswer.Position own, Lsn from, MoveScope scope)
             throws SQLException, IOException {
         WalFiles files = WalFiles.of(server.directory(), own.timeline());
@@ -187,22 +189,22 @@ final class UpstreamAttachment {
         if (lacks.isEmpty()) {
             return Optional.empty();
         }
-        String why = view.nameOf(upstream) + " has no longer the log from " + need + " on: " + lacks.get();
-        // a standby that was cloned itself has nothing from before
+        String why = view.nameOf(upstream) + " has already removed the WAL from " + need + " onward: " + lacks.get();
+        // A standby that was itself cloned has no WAL from before its clone.
         Optional<NodeId> primary = view.primary().filter(node -> !node.equals(upstream));
         return primary.isPresent() && lacks(primary.get(), need, scope).isEmpty()
                 ? Optional.of(new StandbyDiagnosis.AtPrimary(primary.get(), why))
                 : Optional.of(lost(need, why));
     }
 
-    /// Empty also when `turn` is over.
+    /// Also returns empty if `scope` is canceled.
     private Optional<String> lacks(NodeId node, WalAvailability.Need need, MoveScope scope)
             throws SQLException, IOException {
         Conninfo streaming = replicationSettings.forBackup(conninfo(node));
         return scope.ask(() -> supply.lacks(streaming, need)).flatMap(lacks -> lacks);
     }
 
-    /// From the first time on that it was looked for in vain, an archive has its time.
+    /// If an archive is configured, its grace period starts when this WAL is first found to be missing.
     private StandbyDiagnosis lost(WalAvailability.Need need, String why) {
         StandbyDiagnosis.Lost lost = new StandbyDiagnosis.Lost("log gone at " + need, why);
         if (!usesArchive()) {
@@ -215,7 +217,7 @@ final class UpstreamAttachment {
         return new StandbyDiagnosis.InArchive(lost, (System.nanoTime() - awaitedSince) / 1_000_000);
     }
 
-    /// A server that lets nobody in has it in its files.
+    /// Reads the configuration files if the server does not accept connections.
     private boolean usesArchive() {
         return server.observer().last().status() == null
                 ? !files.configured("restore_command").isBlank()
@@ -233,7 +235,7 @@ final class UpstreamAttachment {
                 ResultSet row = statement.executeQuery(question)) {
             return row.next() && row.getBoolean(1);
         } catch (SQLException e) {
-            // in doubt nothing is replaced
+            // If in doubt, answer so that the data directory is not replaced.
             return true;
         }
     }

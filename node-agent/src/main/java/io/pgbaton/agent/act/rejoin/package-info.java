@@ -1,4 +1,4 @@
-/// Makes this server a standby of another, and a standby again: follow, rewind, clone.
+/// Attaches the server to an upstream as a standby: by following, rewinding or cloning.
 @NullMarked
 package io.pgbaton.agent.act.rejoin;
 

@@ -11,13 +11,13 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// A server restored from a backup fetches log from the backup's archive until it streams, and never again: what an
-/// archive holds of other timelines, or beyond a promise, is not for a standby (rules F4, R4).
+/// Lets a server that was restored from a backup fetch WAL from the backup archive, but only until it first
+/// streams. A standby must not replay archived WAL from other timelines or beyond its promise (rules F4, R4).
 public final class ArchiveCatchUp {
 
     private static final Logger LOG = LoggerFactory.getLogger(ArchiveCatchUp.class);
 
-    /// So long may it replay nothing before it counts as detached.
+    /// How long replay may stall before the standby is considered detached.
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
     private final ServerContext server;
@@ -28,7 +28,7 @@ public final class ArchiveCatchUp {
         this.server = server;
     }
 
-    /// It gets on, though it does not stream yet.
+    /// Returns whether the server is catching up from the archive and making progress.
     public boolean goesOn(Observation seen) {
         if (!server.state().catchesUp() || seen.status() == null) {
             return false;
@@ -42,7 +42,7 @@ public final class ArchiveCatchUp {
         return now - advanced < PATIENCE.toNanos();
     }
 
-    /// Ends it when it has streamed, or is a standby no more.
+    /// Removes `restore_command` once the server streams or has become primary.
     public void keep(Observation seen) {
         if (!server.state().catchesUp() || !(seen.streams() || seen.runsAs(Role.PRIMARY))) {
             return;
@@ -51,9 +51,9 @@ public final class ArchiveCatchUp {
             server.postgres().forget("restore_command");
             server.state().caughtUp();
             replayed = null;
-            LOG.info("it streams: no more log is fetched from the archive of the backup");
+            LOG.info("Caught up; removed the restore_command that fetched WAL from the backup archive");
         } catch (SQLException | IOException e) {
-            LOG.warn("restore_command cannot be taken back: {}", ServerContext.oneLine(e));
+            LOG.warn("Failed to reset restore_command: {}", ServerContext.oneLine(e));
         }
     }
 }

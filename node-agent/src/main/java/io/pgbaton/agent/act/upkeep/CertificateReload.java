@@ -18,9 +18,9 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Has the server read the node's certificate, the authorities and the lists of revoked certificates when they have
-/// changed: PostgreSQL does so only when it is told to. What it was told of last stands in the state directory, so
-/// that a change counts also when no agent ran, and a start of the agent alone reloads nothing.
+/// Reloads PostgreSQL when the node's certificate, the CA certificates or the CRLs change, because PostgreSQL does
+/// not detect this itself. The last loaded state is stored in the state directory. A change made while no agent was
+/// running is therefore picked up, and an agent restart alone causes no reload.
 public final class CertificateReload implements Runnable {
 
     private static final Logger LOG = LoggerFactory.getLogger(CertificateReload.class);
@@ -42,14 +42,14 @@ public final class CertificateReload implements Runnable {
         String told = noted();
         while (!Thread.currentThread().isInterrupted()) {
             String now = signatures(credentials.current());
-            // by a signal: a server whose certificate has ended may let nobody in who could ask it
+            // Reload with a signal: a server with an expired certificate may reject all connections.
             if (!now.equals(told) && server.observer().last().state() == ServerState.RUNNING) {
                 Postgres.Outcome heard = server.postgres().reload();
                 if (heard.done()) {
                     told = now;
                     note(now);
                 } else {
-                    LOG.warn("PostgreSQL goes on with the certificates it had, and is told again: {}", heard.words());
+                    LOG.warn("Failed to reload PostgreSQL after a certificate change; it still uses the previous certificates. Will retry: {}", heard.words());
                     Pause.millis(AFTER_FAILURE_MILLIS);
                 }
             }
@@ -57,7 +57,7 @@ public final class CertificateReload implements Runnable {
         }
     }
 
-    /// Each is of all that its certificate or list says.
+    /// A signature covers the entire content of its certificate or CRL.
     private static String signatures(Credentials now) {
         return Stream.of(
                         now.tls().chain().stream().map(X509Certificate::getSignature),
@@ -80,7 +80,7 @@ public final class CertificateReload implements Runnable {
         try {
             DurableFiles.replace(note, told);
         } catch (IOException e) {
-            LOG.debug("the next agent tells the server of its certificates once more: {}", ServerContext.oneLine(e));
+            LOG.debug("Failed to record the loaded certificates, so the next agent start reloads PostgreSQL again: {}", ServerContext.oneLine(e));
         }
     }
 }

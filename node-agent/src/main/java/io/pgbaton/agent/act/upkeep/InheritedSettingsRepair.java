@@ -21,9 +21,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Puts right what a server's configuration has inherited: before each start, and while it runs whenever
-/// somebody has written into `postgresql.auto.conf`, so that a start by anybody else finds it right, too.
-/// Each is told once.
+/// Overrides harmful inherited settings before each start, and whenever `postgresql.auto.conf` changes while the
+/// server runs. The files are then also correct if something else starts the server. Each override is reported
+/// once.
 public final class InheritedSettingsRepair {
 
     private static final Logger LOG = LoggerFactory.getLogger(InheritedSettingsRepair.class);
@@ -43,7 +43,7 @@ public final class InheritedSettingsRepair {
                 new InheritedSettings(server.config(), server.directory(), LocalPostgres.programs(server.config()));
     }
 
-    /// Why the server must not be started; empty when its files are right.
+    /// Returns why the server must not be started, or empty if its configuration is correct.
     public Optional<String> beforeStart() throws IOException {
         Optional<String> another = overruling.anotherPlace();
         if (another.isEmpty()) {
@@ -52,14 +52,14 @@ public final class InheritedSettingsRepair {
         return another;
     }
 
-    /// A session that is open already, and stays so.
+    /// Supplies an open connection that the caller must not close.
     @FunctionalInterface
     public interface Kept {
         Connection lend() throws SQLException;
     }
 
-    /// The server runs and answers. Every election writes into the file, and its next step would wait for a login:
-    /// with TLS and SCRAM that is the longest thing an agent does in it.
+    /// Checks a running server through an existing session. Every election modifies the file, and a new login with
+    /// TLS and SCRAM would be the slowest step of the election.
     void look(Kept session) throws IOException {
         FileTime changed = changed();
         boolean wait = !failure.isEmpty() && System.nanoTime() - failedAt < AGAIN_NANOS;
@@ -74,7 +74,8 @@ public final class InheritedSettingsRepair {
                 server.postgres().configure(settings);
                 tell(found);
             }
-            // as it was before: whatever has been written since, also by this, is looked at once more
+            // Store the time from before the check, so that any later write, including ours, triggers another
+            // check.
             lookedAt = changed;
             failure = "";
         } catch (SQLException e) {
@@ -82,7 +83,7 @@ public final class InheritedSettingsRepair {
             String why = ServerContext.oneLine(e);
             if (!why.equals(failure)) {
                 failure = why;
-                LOG.warn("what is left in the server's configuration cannot be overruled: {}", why);
+                LOG.warn("Failed to override inherited PostgreSQL settings: {}", why);
             }
         }
     }

@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Drives the PgBouncer beside this agent over its admin console, by `psql`, which speaks to it as people do. On a
-/// thread of its own: no move waits for it. Until it has let clients through to the primary of the view, it tries.
+/// Controls the local PgBouncer through its admin console, using `psql`. It has a dedicated thread, so that no move
+/// waits for it. It retries until clients can reach the view's primary.
 public final class PgBouncerControl implements Runnable {
 
     private static final Logger LOG = LoggerFactory.getLogger(PgBouncerControl.class);
@@ -42,15 +42,15 @@ public final class PgBouncerControl implements Runnable {
     private @Nullable RequestId over;
     private long heldSince;
     private String pointedTo = "";
-    /// An earlier run of this agent may have held them, or a console that did not answer.
+    /// Clients may have been paused by a previous agent process, or by a command that timed out.
     private boolean unsure = true;
     private String said = "";
 
-    /// `changed` is called when clients are held, or no longer.
+    /// `changed` is called when clients are paused or resumed.
     public PgBouncerControl(
             AgentConfig.Pooler pooler, PostgresPrograms programs, DecisionLogState decisions, Runnable changed) {
         this.pooler = pooler;
-        // on the command line every user of this host would see it
+        // On the command line, the password would be visible to every user of this host.
         this.programs = pooler.console()
                 .get("password")
                 .map(password -> programs.with("PGPASSWORD", password))
@@ -63,7 +63,7 @@ public final class PgBouncerControl implements Runnable {
         return new NodeDescribed.Pooler(held);
     }
 
-    /// There is something new in the log.
+    /// Signals that the decision log has a new record.
     public void signal() {
         wakeUp.signal();
     }
@@ -91,7 +91,7 @@ public final class PgBouncerControl implements Runnable {
                     hold(request);
                 } else if (view.phase() instanceof Phase.Promoting
                         && view.primary().isPresent()) {
-                    // who waits for the new primary need not wait for this
+                    // Repoint early, so that paused clients do not have to wait for it later.
                     point(view, view.primary().get());
                 }
             }
@@ -99,21 +99,21 @@ public final class PgBouncerControl implements Runnable {
         }
     }
 
-    /// PAUSE answers when what was open has ended. A client that does not end in time is not waited for: then all
-    /// go on as before.
+    /// PAUSE returns when all open transactions have finished. If that takes too long, the pause is canceled and
+    /// clients continue as before.
     private void hold(RequestId request) {
         PostgresPrograms.Ended paused = console(each("PAUSE"));
         if (paused.well()) {
             held = request;
             heldSince = System.nanoTime();
-            LOG.info("PgBouncer holds its clients for switchover {}", request);
+            LOG.info("Paused PgBouncer for switchover {}", request);
             changed.run();
             return;
         }
         console(each("RESUME"));
-        // a console that does not answer may have held them all the same
+        // The pause may have taken effect even though the console did not respond.
         unsure = true;
-        complain("cannot hold its clients: " + paused.lastLine());
+        complain("failed to pause clients: " + paused.lastLine());
     }
 
     private void letThrough(ClusterView view, NodeId primary) {
@@ -124,11 +124,11 @@ public final class PgBouncerControl implements Runnable {
         for (String name : pooler.databases()) {
             PostgresPrograms.Ended resumed = console(List.of("RESUME " + name));
             if (!resumed.well() && !resumed.lastLine().contains("not paused")) {
-                complain("does not let its clients through: " + resumed.lastLine());
+                complain("failed to resume clients: " + resumed.lastLine());
                 return;
             }
         }
-        LOG.info("PgBouncer lets its clients through to {}", view.nameOf(primary));
+        LOG.info("PgBouncer is routing clients to {}", view.nameOf(primary));
         unsure = false;
         said = "";
         if (held != null) {
@@ -138,7 +138,7 @@ public final class PgBouncerControl implements Runnable {
         }
     }
 
-    /// Whether its databases are those of `primary` now.
+    /// Returns whether PgBouncer's databases point to `primary` afterwards.
     private boolean point(ClusterView view, NodeId primary) {
         Optional<String> databases =
                 view.member(primary).flatMap(MemberAddress::of).map(this::databases);
@@ -148,21 +148,22 @@ public final class PgBouncerControl implements Runnable {
         try {
             if (!databases.get().equals(onDisk())) {
                 if (!Files.exists(pooler.databaseFile())) {
-                    // it may run as another user, who has to read it
+                    // Use default permissions: PgBouncer may run as another user and must be able to read the
+                    // file.
                     Files.createFile(pooler.databaseFile());
                 }
                 DurableFiles.replace(pooler.databaseFile(), databases.get());
             }
             PostgresPrograms.Ended reloaded = console(List.of("RELOAD"));
             if (!reloaded.well()) {
-                complain("cannot be pointed to " + view.nameOf(primary) + ": " + reloaded.lastLine());
+                complain("failed to switch to " + view.nameOf(primary) + ": " + reloaded.lastLine());
                 return false;
             }
             pointedTo = databases.get();
-            LOG.info("PgBouncer is pointed to {}", view.nameOf(primary));
+            LOG.info("Pointed PgBouncer to {}", view.nameOf(primary));
             return true;
         } catch (IOException e) {
-            complain(ServerContext.oneLine(e));
+            complain("failed to write " + pooler.databaseFile() + ": " + ServerContext.oneLine(e));
             return false;
         }
     }
@@ -175,7 +176,8 @@ public final class PgBouncerControl implements Runnable {
         }
     }
 
-    /// The whole file: no credentials, those are PgBouncer's own matter.
+    /// Returns the content of the database file. It has no credentials, which belong in PgBouncer's own
+    /// configuration.
     private String databases(Conninfo primary) {
         return pooler.databases().stream()
                 .map(name -> name + " = host=" + primary.host() + " port=" + primary.port() + " dbname=" + name)
@@ -202,7 +204,7 @@ public final class PgBouncerControl implements Runnable {
         if (!problem.equals(said)) {
             said = problem;
             LOG.warn(
-                    "PgBouncer at {}:{} {}",
+                    "Cannot control PgBouncer at {}:{}: {}",
                     pooler.console().host(),
                     pooler.console().port(),
                     problem);

@@ -14,7 +14,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/// How this node reaches the others, and the settings that make its server stream from one of them.
+/// Builds the connection strings for other nodes, and the settings that make the local server stream from one of
+/// them.
 public final class ReplicationSettings {
 
     private static final String APPLY_DELAY = "recovery_min_apply_delay";
@@ -22,31 +23,31 @@ public final class ReplicationSettings {
     private final AgentConfig config;
     private final Supplier<ClusterView> view;
 
-    /// `view` is the one in force.
+    /// `view` supplies the current view.
     public ReplicationSettings(AgentConfig config, Supplier<ClusterView> view) {
         this.config = config;
         this.view = view;
     }
 
-    /// Where the view has the server of the other node, and logged in there as this node does at its own.
+    /// Returns the connection string for another node: its address from the view, with this node's login settings.
     public Conninfo known(ClusterView view, NodeId node) throws IOException {
         return view.member(node)
                 .flatMap(MemberAddress::of)
                 .map(config.node()::at)
                 .map(this::withPassfile)
-                .orElseThrow(() -> new IOException("the view does not know where the server of node " + node + " is"));
+                .orElseThrow(() -> new IOException("the view has no server address for node " + node + ""));
     }
 
-    /// For streaming: the replication user, and this node's name so that the upstream knows who is attached. From
-    /// the first moment on: a commit that waits for a name is confirmed by whoever bears it.
+    /// Returns the connection string for streaming, with the replication user and this node's name. The name must
+    /// be right from the first connection, because synchronous commits are acknowledged by `application_name`.
     public Conninfo forStreaming(Conninfo upstream) {
         return withPassfile(upstream.without("dbname").without("password"))
                 .with("user", config.server().replication().user())
                 .with("application_name", name());
     }
 
-    /// What the view calls this node: as long as it is not a member, and where PostgreSQL would change that
-    /// name, what its own configuration does.
+    /// Returns this node's name in the view. Falls back to the configured name if the node is not a member yet, or
+    /// if PostgreSQL would alter the view's name.
     String name() {
         return view.get()
                 .member(config.node().id())
@@ -69,18 +70,19 @@ public final class ReplicationSettings {
         return Map.of("primary_conninfo", "");
     }
 
-    /// Under a name of its own, so that the upstream does not take the backup's log stream for an attached standby.
+    /// Uses a separate `application_name`, so that the upstream does not mistake the backup's WAL stream for a
+    /// standby.
     public Conninfo forBackup(Conninfo upstream) {
         return forStreaming(upstream).with("application_name", ChildNodes.BACKUP);
     }
 
-    /// What every server beside an agent needs: no restart behind the agent's back (rule L5), new timelines
-    /// followed, and a quick look for log that arrives in `pg_wal`.
+    /// Returns the settings that every managed server needs: no restart without the agent (rule L5), following new
+    /// timelines, and prompt detection of WAL that arrives in `pg_wal`.
     ///
-    /// A receiver asks a silent upstream for a sign of life after half of `wal_receiver_timeout`. With the lease
-    /// for it, an idle primary that lives has always been heard within the lease, so that "not heard" means
-    /// something when a standby is asked for its promise (rule F3). PostgreSQL's own 60 s would let it mean
-    /// nothing.
+    /// A WAL receiver pings a silent upstream after half of `wal_receiver_timeout`. With that timeout set to the
+    /// lease, a standby always receives a message from an idle but healthy primary within one lease. Silence is
+    /// then meaningful when the standby is asked for its promise (rule F3), which it would not be with the default
+    /// of 60 s.
     public Map<String, String> always() {
         return Map.of(
                 "restart_after_crash", "off",
@@ -89,7 +91,7 @@ public final class ReplicationSettings {
                 "wal_receiver_timeout", config.timing().lease().toMillis() + "ms");
     }
 
-    /// For a server that streams. It keeps it over its own restarts.
+    /// Returns the apply delay for a streaming server. The setting persists across restarts.
     public Map<String, String> delayed() {
         return config.server()
                 .replication()
@@ -98,8 +100,8 @@ public final class ReplicationSettings {
                 .orElse(Map.of());
     }
 
-    /// For data that were just copied: what came with them is applied at once, or the server would not stream before
-    /// the delay is over. A delay of the server they came from is not this one's.
+    /// Disables the apply delay for a fresh copy, which would otherwise not stream until the delay has passed. This
+    /// also clears a delay inherited from the source.
     public static Map<String, String> undelayed() {
         return Map.of(APPLY_DELAY, "0");
     }

@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Keeps the replication slots as the view says, and knows what holds log back (rule R3): each of them, and the
-/// archive. On a thread of its own: no move waits for it.
+/// Creates and drops replication slots to match the view, and tracks how much WAL the slots and the archiver retain
+/// (rule R3). It has a dedicated thread, so that no move waits for it.
 public final class ReplicationSlots implements Runnable {
 
     private static final Logger LOG = LoggerFactory.getLogger(ReplicationSlots.class);
@@ -47,7 +47,7 @@ public final class ReplicationSlots implements Runnable {
     private volatile List<String> idle = List.of();
     private volatile Map<String, Long> unused = Map.of();
     private Set<String> seenUnused = Set.of();
-    /// Kept from look to look: a login costs more than all that is asked.
+    /// Reused between checks, because a login costs more than the queries.
     private @Nullable Connection session;
     private volatile @Nullable Long archiveReady;
     private volatile @Nullable Readiness readiness;
@@ -58,28 +58,29 @@ public final class ReplicationSlots implements Runnable {
         this.decisions = decisions;
     }
 
-    /// Bytes of log that each physical slot holds back, as last seen.
+    /// Returns the bytes of WAL that each physical slot retained at the last check.
     public Map<String, Long> retained() {
         return retained;
     }
 
-    /// Of these, those that nobody uses.
+    /// Returns the physical slots that are inactive.
     public List<String> idle() {
         return idle;
     }
 
-    /// On a standby, bytes of log that each slot holds back which is not pgbaton's and which nobody used at two looks
-    /// in turn, logical ones among them: most stayed behind when it was primary.
+    /// On a standby, returns the bytes of WAL retained by each slot that pgbaton does not manage and that was
+    /// inactive in two consecutive checks. This includes logical slots. Most are left over from when the node was
+    /// primary.
     public Map<String, Long> unused() {
         return unused;
     }
 
-    /// How many segments waited to be archived when this looked last; null when that could not be seen.
+    /// Returns how many segments were waiting to be archived at the last check, or null if unknown.
     public @Nullable Long archiveReady() {
         return archiveReady;
     }
 
-    /// How ready the server is to change its role; null while it does not say.
+    /// Returns how ready the server is to change roles, or null while it does not respond.
     public @Nullable Readiness readiness() {
         return readiness;
     }
@@ -108,8 +109,8 @@ public final class ReplicationSlots implements Runnable {
             if (server.config().server().replication().slots()) {
                 SlotPlan plan =
                         SlotPlan.of(decisions.log().view(), decisions.log().me(), there);
-                each(connection, plan.create(), CREATE, "created");
-                each(connection, plan.drop(), DROP, "dropped");
+                each(connection, plan.create(), CREATE, "Created");
+                each(connection, plan.drop(), DROP, "Dropped");
             }
             failure = "";
         } catch (SQLException e) {
@@ -118,7 +119,7 @@ public final class ReplicationSlots implements Runnable {
             String why = ServerContext.oneLine(e);
             if (!why.equals(failure)) {
                 failure = why;
-                LOG.warn("the replication slots cannot be kept as the view says: {}", why);
+                LOG.warn("Failed to update the replication slots to match the view: {}", why);
             }
         }
     }
@@ -139,7 +140,7 @@ public final class ReplicationSlots implements Runnable {
             try {
                 kept.close();
             } catch (SQLException _) {
-                // it is gone either way
+                // The connection is unusable either way.
             }
         }
     }
@@ -187,7 +188,7 @@ public final class ReplicationSlots implements Runnable {
             try (PreparedStatement statement = connection.prepareStatement(sql)) {
                 statement.setString(1, slot);
                 statement.execute();
-                LOG.info("replication slot {} {}", slot, done);
+                LOG.info("{} replication slot {}", done, slot);
             }
         }
     }

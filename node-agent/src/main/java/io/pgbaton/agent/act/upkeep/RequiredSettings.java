@@ -13,10 +13,11 @@ import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// What a server beside an agent needs whatever the agent does: L5, looked after all the time; and, once, its settings.
+/// Enforces what every managed server needs: `standby.signal` at all times (rule L5), and the required settings
+/// once.
 ///
-/// A server that runs already gets them when its cluster has a primary: until then another manager's cluster can be
-/// given back as it was. A standby's delay waits until it streams.
+/// A server that is already running gets the settings only when its cluster has a primary. Until then, a cluster
+/// can be handed back unchanged to its previous manager. A standby's apply delay is set only once it streams.
 public final class RequiredSettings {
 
     private static final Logger LOG = LoggerFactory.getLogger(RequiredSettings.class);
@@ -39,7 +40,7 @@ public final class RequiredSettings {
         this.inheritedSettings = new InheritedSettingsRepair(server, cluster);
     }
 
-    /// The data directory may become another one's copy.
+    /// Called when the data directory may be replaced by a copy of another server.
     public void anew() {
         delayed = false;
     }
@@ -58,11 +59,11 @@ public final class RequiredSettings {
                 settle(seen);
             }
         } catch (IOException | SQLException | IllegalArgumentException e) {
-            warn("the server's settings cannot be kept: " + ServerContext.oneLine(e));
+            warn("Failed to apply the required PostgreSQL settings: " + ServerContext.oneLine(e));
         }
     }
 
-    /// It is tried at every look, and said once.
+    /// The operation is retried on every iteration, but each failure is logged once.
     private void warn(String failure) {
         if (!failure.equals(said)) {
             said = failure;
@@ -85,9 +86,9 @@ public final class RequiredSettings {
         }
     }
 
-    /// A standby is attached under the name that the view has for it: so the primary, which reads the same
-    /// view, knows whom its commits wait for. What it follows is read from the file: an election may have
-    /// emptied it since it was seen (rule F4).
+    /// Keeps the standby's `application_name` equal to its name in the view, which the primary uses for
+    /// `synchronous_standby_names`. Reads `primary_conninfo` from the file, because an election may have cleared it
+    /// since the last observation (rule F4).
     private void keepName(Observation seen) throws IOException, SQLException {
         ServerStatus status = seen.status();
         if (!seen.streams() || status == null) {
@@ -107,7 +108,7 @@ public final class RequiredSettings {
                     .configure(Map.of(
                             "primary_conninfo",
                             following.with("application_name", name).written()));
-            LOG.info("it is attached as {} from now on", name);
+            LOG.info("Changed application_name in primary_conninfo to {}", name);
         }
     }
 }

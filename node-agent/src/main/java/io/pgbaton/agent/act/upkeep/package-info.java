@@ -1,4 +1,4 @@
-/// What is kept right whatever move is made: settings, replication slots, PgBouncer.
+/// Background maintenance that is independent of moves: settings, replication slots, certificates and PgBouncer.
 @NullMarked
 package io.pgbaton.agent.act.upkeep;
 
