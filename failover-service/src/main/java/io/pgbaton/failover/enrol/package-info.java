@@ -1,4 +1,4 @@
-/// Where nodes enrol and parts renew their credentials, on the failover service that has the fleet's authority.
+/// Endpoints for node enrollment and credential renewal, served by the failover service that holds the CA.
 @NullMarked
 package io.pgbaton.failover.enrol;
 

@@ -1,4 +1,4 @@
-/// How the service reaches Kafka, and the topics it needs: made, made anew, and what is wrong with them.
+/// Kafka client settings, and the creation, repair and monitoring of topics.
 @NullMarked
 package io.pgbaton.failover.topic;
 

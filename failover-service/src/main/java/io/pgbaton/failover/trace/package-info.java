@@ -1,4 +1,4 @@
-/// How long each phase of a change of the primary took, and its trace for OpenTelemetry.
+/// Phase durations of failovers and switchovers, and their export as OpenTelemetry traces.
 @NullMarked
 package io.pgbaton.failover.trace;
 

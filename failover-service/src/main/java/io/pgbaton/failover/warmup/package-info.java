@@ -1,5 +1,4 @@
-/// Failovers of a cluster that does not exist, played in memory: what only a failover does is loaded, resolved and
-/// compiled when it comes.
+/// Simulates failovers in memory at startup, so that the failover code is loaded and compiled before it is needed.
 @NullMarked
 package io.pgbaton.failover.warmup;
 

@@ -30,7 +30,7 @@ class ExplainedTest {
     private static Explanation explained(World world) {
         ClusterEvent event = world.last(EventKind.DECISION_EXPLAINED);
         assertThat(event.subject().request())
-                .as("an explanation answers no request")
+                .as("an explanation is not the response to a request")
                 .isNull();
         String json = event.outcome().data().getOrDefault(Explanation.IN_EVENT, "");
         return JsonCodec.read(json.getBytes(StandardCharsets.UTF_8), Explanation.class)
@@ -51,7 +51,7 @@ class ExplainedTest {
     }
 
     @Test
-    void aFailoverIsExplainedOnceItIsSteadyWithTheEvidenceOfItsDecision() {
+    void explainsCompletedFailoverWithItsEvidence() {
         World world = World.ofNodes(3);
         world.get(1).lsn += 100;
         world.run(SOON);
@@ -70,23 +70,23 @@ class ExplainedTest {
         assertThat(explained.evidence())
                 .extracting(one -> one.name() + ": " + one.says())
                 .containsExactly(
-                        "n1: its server is crashed at 0/3000064, fenced up to term 1",
-                        "n2: standby, streams from n1 at 0/3000000, promised term 2 at 0/3000000",
-                        "n3: standby, streams from n1 at 0/3000000, promised term 2 at 0/3000000");
+                        "n1: server is crashed at 0/3000064, fenced up to term 1",
+                        "n2: standby, streaming from n1 at 0/3000000, promised term 2 at 0/3000000",
+                        "n3: standby, streaming from n1 at 0/3000000, promised term 2 at 0/3000000");
         assertThat(explained.evidence())
                 .extracting(Explanation.Observation::ageMillis)
                 .allMatch(age -> age != null && age < 1000);
         assertThat(why(explained))
                 .containsExactly(
-                        "n2*: it holds the most write-ahead log",
-                        "n3: has the higher node id",
+                        "n2*: the node has the most advanced WAL position",
+                        "n3: has a higher node ID",
                         "n1: is the primary that was lost");
         assertThat(explained.phases()).containsOnlyKeys("detected", "frozen", "answered", "decided", "promoted");
         assertThat(world.told(EventKind.DECISION_EXPLAINED)).isEqualTo(1);
     }
 
     @Test
-    void theAnswerThatWasWaitedForLastIsNamedWithWhatItTookItsTimeFor() {
+    void reportsSlowestResponseAndItsLongestStep() {
         World world = World.ofNodes(3);
         world.get(3).stubborn = true;
         crash(world);
@@ -100,7 +100,7 @@ class ExplainedTest {
                 new FreezeAnswer.Took("promise", 4),
                 new FreezeAnswer.Took("receiver", 81),
                 new FreezeAnswer.Took("of a newer agent", 1))));
-        // asked again, it answers at once: that is not what was waited for
+        // the immediate response to a repeated request is not the one that delayed the election
         world.read(answer.after(List.of(new FreezeAnswer.Took("promise", 1))));
         assertThat(world.runUntil(() -> world.isSteady(2), SOON)).isTrue();
 
@@ -111,23 +111,23 @@ class ExplainedTest {
         assertThat(last.readMillis()).isEqualTo(frozen + 100);
         assertThat(last.steps()).isEqualTo(Map.of("promise", 4L, "receiver", 81L, "bus", 15L));
         assertThat(explained.answers().getFirst().steps())
-                .as("of an older agent")
+                .as("an older agent reports no steps")
                 .isEmpty();
-        assertThat(explained.waitedFor()).isEqualTo("n3, 100 ms, 81 ms of them: ending its WAL receiver");
+        assertThat(explained.waitedFor()).isEqualTo("n3, 100 ms, of which 81 ms: ending its WAL receiver");
     }
 
     @Test
-    void whoDidNotAnswerIsNamedAsWaitedFor() {
+    void reportsNodeThatDidNotRespond() {
         World world = World.ofNodes(3);
         world.get(3).stubborn = true;
         crash(world);
         assertThat(world.runUntil(() -> world.isSteady(2), LATER)).isTrue();
 
-        assertThat(explained(world).waitedFor()).isEqualTo("n3, without a promise until the election's time was up");
+        assertThat(explained(world).waitedFor()).isEqualTo("n3 (no promise before the election timeout)");
     }
 
     @Test
-    void aServiceThatTookOverOnTheWayExplainsWithWhatItHas() {
+    void explainsFailoverThatAnotherInstanceStarted() {
         World world = World.ofNodes(3);
         world.get(2).promotes = false;
         crash(world);
@@ -143,7 +143,7 @@ class ExplainedTest {
     }
 
     @Test
-    void aSwitchoverIsExplained() {
+    void explainsSwitchover() {
         World world = World.ofNodes(3);
         world.ask(new Request.Switchover(new NodeId(3)));
         assertThat(world.runUntil(() -> world.isSteady(3), LATER)).isTrue();
@@ -151,11 +151,11 @@ class ExplainedTest {
         Explanation explained = explained(world);
         assertThat(explained.decided().kind()).isEqualTo(Explanation.Kind.SWITCHOVER);
         assertThat(explained.decided().cause()).isEqualTo(Reason.SWITCHOVER_REQUESTED);
-        assertThat(why(explained)).contains("n3*: the operator named it", "n2: was not named");
+        assertThat(why(explained)).contains("n3*: an operator selected the node", "n2: was not the requested node");
     }
 
     @Test
-    void aPrimaryThatCameBackIsExplained() {
+    void explainsPrimaryThatRecovered() {
         World world = World.ofNodes(3);
         world.get(2).hearsPrimary = true;
         world.get(3).hearsPrimary = true;
@@ -168,13 +168,13 @@ class ExplainedTest {
         Explanation explained = explained(world);
         assertThat(explained.decided().kind()).isEqualTo(Explanation.Kind.REAFFIRMED);
         assertThat(explained.decided().reason()).isEqualTo(Reason.PRIMARY_CAME_BACK);
-        assertThat(why(explained)).contains("n2: still hears the primary, and promised nothing");
-        assertThat(explained.evidence().get(1).says()).contains("still hears the primary (");
+        assertThat(why(explained)).contains("n2: is still in contact with the primary and did not promise");
+        assertThat(explained.evidence().get(1).says()).contains("still in contact with the primary (");
         assertThat(explained.waitedFor()).isNull();
     }
 
     @Test
-    void aRestraintIsExplained() {
+    void explainsFailoverBlockedByPause() {
         World world = World.ofNodes(3);
         world.ask(new Request.Pause("maintenance", null));
         world.run(SOON);
@@ -189,7 +189,7 @@ class ExplainedTest {
     }
 
     @Test
-    void anElectionThatNobodyMayWinIsExplained() {
+    void explainsElectionWithoutEligibleCandidate() {
         World world = World.ofNodes(3);
         world.get(2).election(0, "default", true);
         world.get(3).election(100, "default", false);
@@ -205,7 +205,7 @@ class ExplainedTest {
     }
 
     @Test
-    void aHaltIsExplainedWithWhatWouldBeLost() {
+    void explainsHaltWithExpectedLoss() {
         World world = World.ofNodes(2);
         world.get(1).lsn += World.RULES.maximumLag() + 1;
         world.run(SOON);
@@ -217,6 +217,6 @@ class ExplainedTest {
         assertThat(explained.decided().kind()).isEqualTo(Explanation.Kind.HALTED);
         assertThat(explained.decided().reason()).isEqualTo(Reason.LAG_ABOVE_LIMIT);
         assertThat(explained.decided().change().gapBytes()).isEqualTo(1001L);
-        assertThat(why(explained)).contains("n2: behind by 1001 bytes, above the limit of 1000");
+        assertThat(why(explained)).contains("n2: is behind by 1001 bytes, above the limit of 1000");
     }
 }

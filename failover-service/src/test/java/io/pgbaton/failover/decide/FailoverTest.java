@@ -32,7 +32,7 @@ class FailoverTest {
     }
 
     @Test
-    void aReleaseIsFollowedByAPromotionAtOnce() {
+    void promotesImmediatelyAfterLeaseRelease() {
         crashPrimary();
         assertThat(world.runUntil(() -> world.isSteady(2), Duration.ofMillis(200)))
                 .isTrue();
@@ -43,7 +43,7 @@ class FailoverTest {
     }
 
     @Test
-    void theChosenOneIsOfferedTheTailOfTheOldPrimary() {
+    void offersOldPrimaryWalTailToCandidate() {
         crashPrimary();
         world.run(SOON);
         Decision.Tail tail = world.logged(Decision.Promote.class).getLast().tail();
@@ -51,7 +51,7 @@ class FailoverTest {
     }
 
     @Test
-    void theOthersFollowAndTheOldPrimaryRejoins() {
+    void standbysFollowAndOldPrimaryRejoins() {
         crashPrimary();
         world.run(SOON);
         assertThat(world.get(3).upstream).isEqualTo(new NodeId(2));
@@ -62,7 +62,7 @@ class FailoverTest {
     }
 
     @Test
-    void aServerThatIsDownWithoutAReleaseEndsNoLease() {
+    void crashWithoutReleaseDoesNotEndLease() {
         world.get(1).state = ServerState.CRASHED;
         int promotions = world.logged(Decision.Promote.class).size();
         world.run(Duration.ofSeconds(20));
@@ -78,11 +78,11 @@ class FailoverTest {
     }
 
     @Test
-    void silenceCountsOnlyWhenItLastedAndTheBarrierPassed() {
+    void silenceEndsLeaseOnlyAfterTimeoutAndBarrier() {
         world.get(1).silent = true;
         world.markersPass = false;
         world.run(Duration.ofSeconds(10));
-        // the election is open and the standbys have promised, but the lease is not proven to be over
+        // the election is open and the standbys have promised, but the lease is not proven to have expired
         assertThat(world.phase()).isInstanceOf(Phase.Freezing.class);
         assertThat(world.view().primary()).contains(new NodeId(1));
         assertThat(world.told(EventKind.FAILOVER_STARTED)).isZero();
@@ -95,7 +95,7 @@ class FailoverTest {
     }
 
     @Test
-    void theStartIsReportedOnlyAfterABriefWaitForTheOtherPromises() {
+    void reportsStartAfterBriefWaitForOtherPromises() {
         world.get(1).silent = true;
         world.get(3).stubborn = true;
         Term next = world.view().term().next();
@@ -111,7 +111,7 @@ class FailoverTest {
     }
 
     @Test
-    void noElectionOpensEarlyWhenAllNodesAreSilent() {
+    void opensNoEarlyElectionWhenAllNodesAreSilent() {
         world.agents.values().forEach(agent -> agent.silent = true);
         world.markersPass = false;
         world.run(Duration.ofSeconds(10));
@@ -120,7 +120,7 @@ class FailoverTest {
     }
 
     @Test
-    void aShorterSilenceIsNone() {
+    void ignoresSilenceShorterThanLease() {
         world.read(world.get(1).beat());
         world.get(1).silent = true;
         world.run(Duration.ofMillis(2300));
@@ -131,7 +131,7 @@ class FailoverTest {
     }
 
     @Test
-    void aServiceThatWasNotReadingCountsTheLeaseFromWhenItHadCaughtUp() {
+    void restartedServiceCountsLeaseFromCatchingUp() {
         world.get(1).silent = true;
         world.run(Duration.ofMillis(2900));
         world.restartService();
@@ -141,7 +141,7 @@ class FailoverTest {
     }
 
     @Test
-    void whileStandbysHearThePrimaryThereIsNoFailoverAndItIsToldOnce() {
+    void doesNotFailOverWhileStandbysReachPrimary() {
         world.get(2).hearsPrimary = true;
         world.get(3).hearsPrimary = true;
         world.get(1).silent = true;
@@ -158,7 +158,7 @@ class FailoverTest {
     }
 
     @Test
-    void whenTheyHearItNoLongerTheElectionGoesOn() {
+    void continuesElectionWhenStandbysLosePrimary() {
         world.get(2).hearsPrimary = true;
         world.get(3).hearsPrimary = true;
         world.get(1).silent = true;
@@ -170,7 +170,7 @@ class FailoverTest {
     }
 
     @Test
-    void oneAnswerIsEnoughAfterTheElectionTimeout() {
+    void acceptsSinglePromiseAfterElectionTimeout() {
         world.get(2).silent = true;
         crashPrimary();
         world.run(Duration.ofMillis(400));
@@ -179,13 +179,13 @@ class FailoverTest {
     }
 
     @Test
-    void nobodyAnsweringIsToldOnceAndTheFirstWhoReturnsIsTaken() {
+    void reportsMissingPromisesOnceAndPromotesFirstStandbyToReturn() {
         world.get(2).silent = true;
         world.get(3).silent = true;
         crashPrimary();
         world.run(LATER);
         assertThat(world.told(EventKind.FAILOVER_REFUSED)).isEqualTo(1);
-        assertThat(world.last(EventKind.FAILOVER_REFUSED).outcome().details()).startsWith("not failing over: ");
+        assertThat(world.last(EventKind.FAILOVER_REFUSED).outcome().details()).startsWith("No failover: ");
 
         world.get(3).silent = false;
         assertThat(world.runUntil(() -> world.isSteady(3), Duration.ofSeconds(5)))
@@ -193,7 +193,7 @@ class FailoverTest {
     }
 
     @Test
-    void theFencedOldPrimaryIsTakenAgainWhenNoStandbyIsLeft() {
+    void promotesFencedOldPrimaryWhenNoStandbyIsLeft() {
         world.get(2).silent = true;
         world.get(3).silent = true;
         crashPrimary();
@@ -208,7 +208,7 @@ class FailoverTest {
     }
 
     @Test
-    void aLoneServerThatCrashedIsPromotedAgain() {
+    void promotesSingleNodeAgainAfterCrash() {
         World alone = World.ofNodes(1);
         alone.get(1).crash();
         alone.run(SOON);
@@ -218,7 +218,7 @@ class FailoverTest {
     }
 
     @Test
-    void standbysTooFarBehindHaltTheClusterAndAnOperatorMayAcceptTheLoss() {
+    void haltsOnExcessiveLagUntilOperatorAcceptsLoss() {
         world.get(1).lsn += 5000;
         world.run(SOON);
         world.get(1).silent = true;
@@ -234,7 +234,7 @@ class FailoverTest {
     }
 
     @Test
-    void aHaltedClusterGoesOnWhenItsOldPrimaryIsBack() {
+    void haltedClusterResumesWhenOldPrimaryReturns() {
         world.get(1).lsn += 5000;
         world.run(SOON);
         world.get(1).silent = true;
@@ -249,7 +249,7 @@ class FailoverTest {
     }
 
     @Test
-    void aHaltedClusterKeepsThePrimaryThatWasOnlyUnheard() {
+    void haltedClusterKeepsPrimaryThatWasOnlyUnreachable() {
         world.get(1).lsn += 5000;
         world.run(SOON);
         world.get(1).silent = true;
@@ -261,7 +261,7 @@ class FailoverTest {
     }
 
     @Test
-    void membersWithManualFailoverAreNotPromotedByThemselves() {
+    void doesNotPromoteManualFailoverNodesAutomatically() {
         world.get(2).election(100, "default", false);
         world.get(3).election(100, "default", false);
         world.run(SOON);
@@ -273,7 +273,7 @@ class FailoverTest {
     }
 
     @Test
-    void aCandidateThatDiesBeforeItIsPrimaryIsReplacedOnlyAfterItsOwnLease() {
+    void replacesFailedCandidateOnlyAfterItsLeaseExpires() {
         world.get(2).stubborn = true;
         world.get(2).lsn += 100;
         world.read(FreezeAnswer.promised(
@@ -295,7 +295,7 @@ class FailoverTest {
     }
 
     @Test
-    void anAnswerOfAnOlderTermIsNoAnswer() {
+    void ignoresPromiseForOlderTerm() {
         world.get(2).silent = true;
         world.get(3).silent = true;
         world.read(FreezeAnswer.promised(
@@ -309,7 +309,7 @@ class FailoverTest {
     }
 
     @Test
-    void aServiceKilledWhileFreezingCompletesTheElection() {
+    void completesElectionAfterServiceRestart() {
         world.get(2).silent = true;
         world.get(3).silent = true;
         crashPrimary();
@@ -322,7 +322,7 @@ class FailoverTest {
     }
 
     @Test
-    void aServiceKilledWhilePromotingCompletesThePromotion() {
+    void completesPromotionAfterServiceRestart() {
         world.get(2).stubborn = true;
         world.get(3).silent = true;
         world.read(FreezeAnswer.promised(
@@ -341,7 +341,7 @@ class FailoverTest {
     }
 
     @Test
-    void aSwitchoverMovesThePrimaryAndAnswersItsRequest() {
+    void switchoverMovesPrimaryAndCompletesRequest() {
         var id = world.ask(new Request.Switchover(new NodeId(3)));
         assertThat(world.runUntil(() -> world.isSteady(3), SOON)).isTrue();
         assertThat(world.last(EventKind.STANDBY_SWITCHOVER).subject().request()).isEqualTo(id);
@@ -350,7 +350,7 @@ class FailoverTest {
     }
 
     @Test
-    void aPrimaryThatDoesNotStopInTimeStaysPrimary() {
+    void primaryThatDoesNotStopInTimeStaysPrimary() {
         world.get(1).stubborn = true;
         var id = world.ask(new Request.Switchover(null));
         assertThat(world.runUntil(() -> world.told(EventKind.REQUEST_FAILED) == 1, Duration.ofSeconds(70)))
@@ -360,7 +360,7 @@ class FailoverTest {
     }
 
     @Test
-    void requestsThatCannotBeDoneAreRefusedWithTheReason() {
+    void refusesInfeasibleRequests() {
         world.ask(new Request.Switchover(new NodeId(1)));
         world.ask(new Request.Switchover(new NodeId(9)));
         world.ask(new Request.RegisterPrimary(new NodeId(2)));
@@ -373,7 +373,7 @@ class FailoverTest {
     }
 
     @Test
-    void anEmptyNodeIsClonedAndJoins() {
+    void clonesEmptyNodeAndAddsItToCluster() {
         ScriptedAgent empty = world.agent(4);
         empty.state = ServerState.NO_DATA;
         world.run(SOON);
@@ -383,7 +383,7 @@ class FailoverTest {
     }
 
     @Test
-    void anEmptyNodeIsClonedFromTheStandbyItIsToStreamFrom() {
+    void clonesEmptyNodeFromItsUpstreamStandby() {
         ScriptedAgent empty = world.agent(4);
         empty.state = ServerState.NO_DATA;
         CloneOptions how = new CloneOptions(true, true, null);
@@ -393,13 +393,13 @@ class FailoverTest {
         Decision.Clone ordered = world.logged(Decision.Clone.class).getLast();
         assertThat(ordered.upstream()).isEqualTo(new NodeId(2));
         assertThat(ordered.options()).isEqualTo(how);
-        // who has only just come up feeds nobody yet
+        // a standby becomes an upstream only after it has been stable for a while
         world.run(Duration.ofSeconds(40));
         assertThat(world.view().member(new NodeId(4)).orElseThrow().upstream()).isEqualTo(new NodeId(2));
     }
 
     @Test
-    void nobodyIsClonedFromItselfOrFromNoServer() {
+    void refusesCloneFromSelfOrUnknownNode() {
         world.agent(4).state = ServerState.NO_DATA;
         world.run(SOON);
         world.ask(new Request.CloneStandby(new NodeId(4), new NodeId(4), null));
@@ -409,13 +409,13 @@ class FailoverTest {
         assertThat(world.logged(Decision.Clone.class)).isEmpty();
     }
 
-    /// "Empty it first" would be the worst of advice.
+    /// The refusal must not advise emptying a data directory that is being filled.
     @Test
-    void aNodeThatIsBeingFilledIsNotClonedAnew() {
+    void refusesCloneOfNodeThatIsBeingRebuilt() {
         world.agent(4).state = ServerState.REBUILDING;
         world.run(SOON);
         world.ask(new Request.CloneStandby(new NodeId(4), null, null));
-        assertThat(refusal()).contains("is being rebuilt: let it end");
+        assertThat(refusal()).contains("is being rebuilt; wait until it finishes");
         assertThat(world.logged(Decision.Clone.class)).isEmpty();
     }
 

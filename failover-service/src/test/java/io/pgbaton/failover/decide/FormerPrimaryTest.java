@@ -17,7 +17,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/// Rules F5, M2: only who was primary last has everything without streaming from anybody.
+/// Rules F5, M2: only the most recent primary has all WAL without streaming from another node.
 class FormerPrimaryTest {
 
     private static final Duration SOON = Duration.ofSeconds(2);
@@ -27,7 +27,7 @@ class FormerPrimaryTest {
     private final World world = World.ofNodes(3);
 
     @Test
-    void aFormerPrimaryThatHasNotComeBackLacksWhatItsSuccessorWrote() {
+    void doesNotPromoteFormerPrimaryThatHasNotRejoined() {
         world.get(1).crash();
         world.read(world.get(1).beat());
         world.get(1).startAsStandby();
@@ -54,7 +54,7 @@ class FormerPrimaryTest {
     }
 
     @Test
-    void aFormerPrimaryThatHasNotComeBackIsNotWelcomeWhileAnotherIsPromoted() {
+    void formerPrimaryDoesNotBecomeElectableDuringAnotherPromotion() {
         world.get(1).crash();
         world.read(world.get(1).beat());
         world.get(1).startAsStandby();
@@ -79,9 +79,9 @@ class FormerPrimaryTest {
                 .containsOnly(N2);
     }
 
-    /// R4: its timeline has the number of the one that the next candidate opens, and is another one.
+    /// Rule R4: its timeline has the same number as the one that the next candidate opens, but a different history.
     @Test
-    void aCandidateThatFailedHalfWayIsNotElectableUnderTheNextPrimary() {
+    void partlyPromotedCandidateIsNotElectableUnderNextPrimary() {
         world.get(2).promotes = false;
         world.get(1).crash();
         assertThat(world.runUntil(() -> world.phase() instanceof Phase.Promoting, SOON))
@@ -104,7 +104,7 @@ class FormerPrimaryTest {
     }
 
     @Test
-    void aStandbyThatSomebodyPromotedByHandIsNotChosenForItsNewerTimeline() {
+    void doesNotChooseManuallyPromotedStandbyForItsNewerTimeline() {
         long last = Objects.requireNonNull(world.view().reign().timeline()).value();
         world.get(2).timeline = last + 1;
         world.get(2).lsn += 100;
@@ -116,7 +116,7 @@ class FormerPrimaryTest {
     }
 
     @Test
-    void candidatesThatFailDoNotChangeWhoWasPrimaryLast() {
+    void failedCandidatesDoNotChangeLastPrimary() {
         ClusterView.Reign begun = reign(4, N1, new Timeline(2), null);
         ClusterView.Held first = new ClusterView.Held(N1, new Term(4));
         assertThat(begun.held()).contains(first);
@@ -132,9 +132,9 @@ class FormerPrimaryTest {
         return new ClusterView.Reign(new Term(term), primary, new SystemId("7"), timeline, List.of(), before);
     }
 
-    /// Its agent was started again as it was promoted, or its server does not let it in: it says later where it is.
+    /// A new primary reports its timeline late if its agent restarts during the promotion or cannot log in.
     @Test
-    void whoeverWasPrimaryBeforeOneThatSaysItsTimelineLaterLacksWhatThatWrote() {
+    void doesNotPromoteFormerPrimaryWhenSuccessorReportedTimelineLate() {
         World two = World.ofNodes(2);
         two.get(2).promotes = false;
         two.get(1).crash();

@@ -12,7 +12,8 @@ import io.pgbaton.failover.script.World;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/// When the lease of a lost primary is over, and for whom (rules F3, F6, F10, L1c, M1).
+/// Tests when the lease of a lost primary is proven to have expired, and for which candidates (rules F3, F6, F10,
+/// L1c, M1).
 class LeaseEndTest {
 
     private static final Duration SOON = Duration.ofSeconds(1);
@@ -25,7 +26,7 @@ class LeaseEndTest {
     }
 
     @Test
-    void aClaimThatIsReadStartsTheSilenceAnew() {
+    void claimRestartsSilenceTimer() {
         world.get(1).silent = true;
         world.run(Duration.ofMillis(2300));
         world.append(claimOf(1));
@@ -38,7 +39,7 @@ class LeaseEndTest {
     }
 
     @Test
-    void aClaimOfAnotherNodeSaysNothingOfThePrimary() {
+    void claimOfAnotherNodeDoesNotRestartSilenceTimer() {
         world.get(1).silent = true;
         world.run(Duration.ofMillis(2400));
         world.append(claimOf(2));
@@ -47,7 +48,7 @@ class LeaseEndTest {
     }
 
     @Test
-    void aClaimVoidsAProvenSilence() {
+    void claimInvalidatesProvenSilence() {
         world.get(2).hearsPrimary = true;
         world.get(3).hearsPrimary = true;
         world.get(1).silent = true;
@@ -63,7 +64,7 @@ class LeaseEndTest {
     }
 
     @Test
-    void aCandidateThatNeverClaimedNeedsNoWait() {
+    void doesNotWaitForCandidateThatNeverClaimed() {
         world.get(2).promotes = false;
         world.get(2).lsn += 100;
         world.get(1).crash();
@@ -78,7 +79,7 @@ class LeaseEndTest {
     }
 
     @Test
-    void aCandidateThatClaimedIsWaitedFor() {
+    void waitsForLeaseOfCandidateThatClaimed() {
         world.get(2).promotes = false;
         world.get(2).lsn += 100;
         world.get(1).crash();
@@ -94,7 +95,7 @@ class LeaseEndTest {
     }
 
     @Test
-    void oneStandbyThatLostThePrimaryIsEnoughAfterTheGracePeriod() {
+    void onePromiseSufficesAfterGracePeriod() {
         world.get(2).hearsPrimary = true;
         world.get(1).silent = true;
         assertThat(world.runUntil(() -> !world.view().isPrimary(new NodeId(1)), World.RULES.leaseGrace()))
@@ -105,8 +106,8 @@ class LeaseEndTest {
     }
 
     @Test
-    void aNewcomerThePrimaryDoesNotKnowOfIsNoCandidateWhileTheLeaseMayBeHeld() {
-        // the primary reads no further, and its peers grant: it goes by a view without node 4
+    void memberUnknownToPrimaryIsNoCandidateWhileLeaseMayBeHeld() {
+        // the primary stops reading and its peers keep granting, so it uses a view without node 4
         world.get(1).cut = true;
         world.get(2).hearsPrimary = true;
         world.get(3).hearsPrimary = true;
@@ -126,7 +127,7 @@ class LeaseEndTest {
     }
 
     @Test
-    void aPrimaryThatIsBackAndFencedBeforeItReadsItsNewTermClaimsItLikeAnyCandidate() {
+    void recoveredPrimaryFencedBeforeReadingNewTermClaimsIt() {
         world.get(2).hearsPrimary = true;
         world.get(3).hearsPrimary = true;
         world.get(1).silent = true;
@@ -147,7 +148,7 @@ class LeaseEndTest {
     }
 
     @Test
-    void aPrimaryThatGaveItsOlderTermUpAndNeverClaimedTheNewOneNeedsNoWait() {
+    void doesNotWaitForPrimaryThatReleasedOldTermAndNeverClaimedNewTerm() {
         world.get(2).hearsPrimary = true;
         world.get(3).hearsPrimary = true;
         world.get(1).silent = true;
@@ -165,7 +166,7 @@ class LeaseEndTest {
         world.get(1).cut = false;
         world.get(1).silent = false;
         assertThat(world.runUntil(() -> world.phase() instanceof Phase.Steady, Duration.ofSeconds(5)))
-                .as("it speaks, gives nothing back, and has nothing that it could give back")
+                .as("the old primary sends heartbeats but holds no lease that it could release")
                 .isTrue();
     }
 }

@@ -12,15 +12,15 @@ import io.pgbaton.failover.script.World;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/// Rule F5a: a primary that is lost before any standby has reached its timeline has what nobody else has.
+/// Rule F5a: a primary that is lost before any standby has reached its timeline has WAL that no other node has.
 class LonePrimaryTest {
 
     private static final Duration SOON = Duration.ofSeconds(10);
 
     private final World world = World.ofNodes(3);
 
-    /// The agent of the new primary is killed as that promotes. The next one has to give the lease up before it has
-    /// asked the server anything.
+    /// Kills the new primary's agent during the promotion. The restarted agent must release the lease before it has
+    /// queried the server.
     private void promoteTheSecondAndKillItsAgent() {
         world.get(2).promotes = false;
         world.get(1).crash();
@@ -36,7 +36,7 @@ class LonePrimaryTest {
     }
 
     @Test
-    void itIsWaitedForAndChosen() {
+    void waitsForLonePrimaryAndChoosesIt() {
         promoteTheSecondAndKillItsAgent();
         world.run(Duration.ofSeconds(3));
         assertThat(world.phase()).isInstanceOf(Phase.Freezing.class);
@@ -50,7 +50,8 @@ class LonePrimaryTest {
                 .contains(Reason.ALONE_ON_TIMELINE);
     }
 
-    /// Its agent is killed when its claim is out, and the next one is heard later than the lease lasts.
+    /// Kills the candidate's agent after it has sent its claim. The restarted agent reports only after the lease
+    /// has expired.
     private ScriptedAgent killTheAgentOfWhoIsPromoted() {
         world.agents.values().forEach(agent -> agent.promotes = false);
         ScriptedAgent old = world.get(world.view().primary().orElseThrow().value());
@@ -81,7 +82,7 @@ class LonePrimaryTest {
     }
 
     @Test
-    void itIsWaitedForBeforeItIsHeardAgain() {
+    void waitsForLonePrimaryBeforeItsNextHeartbeat() {
         ScriptedAgent next = killTheAgentOfWhoIsPromoted();
         world.run(Duration.ofSeconds(2));
         comesBack(next);
@@ -90,7 +91,7 @@ class LonePrimaryTest {
     }
 
     @Test
-    void itIsWaitedForAsOftenAsAStandbyHasReachedTheLastOne() {
+    void waitsAgainAfterStandbyReachedPreviousTimeline() {
         for (int round = 0; round < 3; round++) {
             ScriptedAgent next = killTheAgentOfWhoIsPromoted();
             comesBack(next);
@@ -109,7 +110,7 @@ class LonePrimaryTest {
     }
 
     @Test
-    void whoClaimedAndStaysSilentIsWaitedForNoLongerThanItsLease() {
+    void waitsAtMostOneLeaseForSilentCandidate() {
         ScriptedAgent next = killTheAgentOfWhoIsPromoted();
         world.agents.values().forEach(each -> each.promotes = true);
         assertThat(world.runUntil(
@@ -120,21 +121,21 @@ class LonePrimaryTest {
     }
 
     @Test
-    void anotherIsPromotedWhenItsHostIsGoneToo() {
+    void promotesAnotherNodeWhenHostIsLost() {
         promoteTheSecondAndKillItsAgent();
         world.get(2).silent = true;
         assertThat(world.runUntil(() -> world.isSteady(3), SOON)).isTrue();
     }
 
     @Test
-    void anotherIsPromotedWhenItsServerDoesNotStart() {
+    void promotesAnotherNodeWhenServerDoesNotStart() {
         promoteTheSecondAndKillItsAgent();
         assertThat(world.runUntil(() -> world.isSteady(3), Duration.ofSeconds(60)))
                 .isTrue();
     }
 
     @Test
-    void itIsWaitedForAlsoByAServiceThatWasStartedAgainMeanwhile() {
+    void waitsForLonePrimaryAfterServiceRestart() {
         promoteTheSecondAndKillItsAgent();
         world.restartService();
         world.run(Duration.ofSeconds(3));
@@ -146,7 +147,7 @@ class LonePrimaryTest {
     }
 
     @Test
-    void itIsWaitedForWhenItsServerIsKilledBeforeItWasHeard() {
+    void waitsForLonePrimaryKilledBeforeItsFirstHeartbeat() {
         world.get(2).promotes = false;
         world.get(1).crash();
         world.get(1).silent = true;
@@ -167,7 +168,7 @@ class LonePrimaryTest {
     }
 
     @Test
-    void itIsWaitedForWhenItWasHeardAndNobodyHadFollowedIt() {
+    void waitsForLonePrimaryThatNoStandbyFollowed() {
         world.get(1).crash();
         world.get(1).silent = true;
         assertThat(world.runUntil(() -> world.phase() instanceof Phase.Promoting, SOON))

@@ -15,7 +15,7 @@ import io.pgbaton.failover.script.World;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/// What operators order about single members, in a cluster of three whose primary is n1.
+/// Operator requests for single members, in a cluster of three nodes whose primary is n1.
 class MembershipByHandTest {
 
     private static final NodeId N1 = new NodeId(1);
@@ -38,7 +38,7 @@ class MembershipByHandTest {
     }
 
     @Test
-    void whoIsTakenOutIsNoMemberHoweverLongItsAgentSpeaks() {
+    void unregisteredNodeStaysOutWhileItsAgentRuns() {
         ask(new Request.UnregisterNode(N2, false));
         world.run(Duration.ofSeconds(30));
 
@@ -53,7 +53,7 @@ class MembershipByHandTest {
     }
 
     @Test
-    void itJoinsAgainWhenItIsRegistered() {
+    void unregisteredNodeJoinsAgainWhenRegistered() {
         ask(new Request.UnregisterNode(N2, false));
         ask(new Request.RegisterNode(N2));
         world.run(Duration.ofSeconds(20));
@@ -61,19 +61,19 @@ class MembershipByHandTest {
         assertThat(member(N2).electable()).isTrue();
         ask(new Request.RegisterNode(N2));
         world.run(Duration.ofSeconds(2));
-        assertThat(refusal()).contains("n2 is a member of the cluster already");
+        assertThat(refusal()).contains("n2 is already a member of the cluster");
     }
 
     @Test
-    void thePrimaryIsNotTakenOutAndNeitherIsAStranger() {
+    void refusesToUnregisterPrimaryOrUnknownNode() {
         ask(new Request.UnregisterNode(N1, true));
-        assertThat(refusal()).contains("n1 is the primary: make another node primary first");
+        assertThat(refusal()).contains("n1 is the primary; run `pgbaton standby switchover` first");
         ask(new Request.UnregisterNode(new NodeId(9), false));
         assertThat(refusal()).contains("node 9 is not a member");
     }
 
     @Test
-    void whoFeedsAnotherOneIsTakenOutByForceOnlyAndThatOneGoesToThePrimary() {
+    void unregistersUpstreamOnlyWithForceAndMovesItsStandbyToPrimary() {
         world.run(Duration.ofSeconds(40));
         ask(new Request.FollowUpstream(N3, N2));
         assertThat(member(N3).upstream()).isEqualTo(N2);
@@ -88,7 +88,7 @@ class MembershipByHandTest {
     }
 
     @Test
-    void anUpstreamNamedByAnOperatorHoldsUntilAnotherOneIsNamed() {
+    void keepsRequestedUpstreamUntilItIsChanged() {
         world.run(Duration.ofSeconds(40));
         ask(new Request.FollowUpstream(N3, N2));
         world.run(Duration.ofMinutes(2));
@@ -101,26 +101,26 @@ class MembershipByHandTest {
     }
 
     @Test
-    void nobodyFollowsItselfThePrimaryFollowsNobodyAndNoCircleIsClosed() {
+    void refusesToFollowSelfOrAsPrimaryOrInCycle() {
         ask(new Request.FollowUpstream(N2, N2));
         assertThat(refusal()).contains("node 2 is not another server of this cluster");
         ask(new Request.FollowUpstream(N1, N2));
-        assertThat(refusal()).contains("n1 is the primary: it follows nobody");
+        assertThat(refusal()).contains("n1 is the primary and cannot follow another node");
         world.run(Duration.ofSeconds(40));
         ask(new Request.FollowUpstream(N3, N2));
         ask(new Request.FollowUpstream(N2, N3));
-        assertThat(refusal()).contains("n3 streams from n2: they would feed each other");
+        assertThat(refusal()).contains("n3 streams from n2, so this would create a replication cycle");
     }
 
     @Test
-    void whoStreamsNeedNotRejoin() {
+    void refusesRejoinOfStreamingStandby() {
         ask(new Request.RejoinNode(N3));
 
-        assertThat(refusal()).contains("n3 is a standby already and streams");
+        assertThat(refusal()).contains("n3 is already a streaming standby");
     }
 
     @Test
-    void whatIsStoppedRestsUntilItIsStarted() {
+    void stoppedStandbyStaysDownUntilStarted() {
         ask(new Request.ServeNode(N3, ServiceAction.STOP));
         world.run(Duration.ofSeconds(30));
         assertThat(world.get(3).state).isEqualTo(ServerState.STOPPED);
@@ -135,7 +135,7 @@ class MembershipByHandTest {
     }
 
     @Test
-    void whatIsStoppedStaysSoThroughAFailoverAndARejoin() {
+    void stoppedStandbyStaysDownThroughFailoverAndRejoin() {
         ask(new Request.ServeNode(N3, ServiceAction.STOP));
         world.run(Duration.ofSeconds(10));
         world.get(1).crash();
@@ -145,11 +145,11 @@ class MembershipByHandTest {
         assertThat(world.get(3).state).isEqualTo(ServerState.STOPPED);
 
         ask(new Request.RejoinNode(N3));
-        assertThat(refusal()).contains("n3 was stopped by an operator: start it");
+        assertThat(refusal()).contains("n3 was stopped by an operator; start it");
     }
 
     @Test
-    void whatWasStoppedCanBeStartedWhileNobodyIsPrimary() {
+    void startsStoppedStandbyWhileClusterHasNoPrimary() {
         ask(new Request.ServeNode(N2, ServiceAction.STOP));
         ask(new Request.ServeNode(N3, ServiceAction.STOP));
         world.run(Duration.ofSeconds(10));
@@ -164,7 +164,7 @@ class MembershipByHandTest {
     }
 
     @Test
-    void whoCommitsHaveToWaitForIsNeitherStoppedNorTakenOut() {
+    void refusesToStopOrUnregisterRequiredSynchronousStandby() {
         World strict = SynchronousSetTest.world(3, SynchronousRules.Mode.STRICT, 2);
         assertThat(strict.runUntil(
                         () -> strict.view()
@@ -177,32 +177,32 @@ class MembershipByHandTest {
         strict.ask(new Request.ServeNode(N3, ServiceAction.STOP));
         strict.run(Duration.ofSeconds(2));
         assertThat(strict.last(EventKind.REQUEST_REFUSED).outcome().details())
-                .contains("commits have to wait for n3, and nobody can take its place: they would hang");
+                .contains("strict synchronous mode requires n3, and no other standby can replace it, so commits would block");
         strict.ask(new Request.UnregisterNode(N3, true));
         strict.run(Duration.ofSeconds(2));
         assertThat(strict.last(EventKind.REQUEST_REFUSED).outcome().details())
-                .contains("commits have to wait for n3, and nobody can take its place: let");
+                .contains("strict synchronous mode requires n3, and no other standby can replace it; add");
         assertThat(strict.get(3).state).isEqualTo(ServerState.RUNNING);
     }
 
     @Test
-    void thePrimaryIsReloadedAndNeitherStoppedNorRestarted() {
+    void reloadsPrimaryButRefusesToStopOrRestartIt() {
         ask(new Request.ServeNode(N1, ServiceAction.RELOAD));
         assertThat(world.logged(Decision.Serve.class))
                 .singleElement()
                 .satisfies(serve -> assertThat(serve.node()).isEqualTo(N1));
         ask(new Request.ServeNode(N1, ServiceAction.RESTART));
-        assertThat(refusal()).contains("n1 is the primary: make another node primary first");
+        assertThat(refusal()).contains("n1 is the primary; run `pgbaton standby switchover` first");
         ask(new Request.ServeNode(N1, ServiceAction.STOP));
-        assertThat(refusal()).contains("pgbaton standby switchover, and stop it then");
+        assertThat(refusal()).contains("`pgbaton standby switchover` first, then stop it");
         ask(new Request.ServeNode(N2, ServiceAction.START));
-        assertThat(refusal()).contains("n2 runs already");
+        assertThat(refusal()).contains("n2 is already running");
     }
 
     @Test
-    void aStandbyIsPromotedByHandOnlyWhenThePrimaryIsLostAndNothingElseHappens() {
+    void promotesOnRequestOnlyWhenPrimaryIsDown() {
         ask(new Request.PromoteStandby(N2));
-        assertThat(refusal()).contains("primary n1 is not lost");
+        assertThat(refusal()).contains("primary n1 is not down");
         ask(new Request.Pause("maintenance", null));
         world.get(1).crash();
         world.get(1).stubborn = true;

@@ -15,14 +15,14 @@ import java.time.Duration;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
-/// Rule F5a with `on-server-crash = restart`: the old primary goes before a loss.
+/// Rule F5a with `on-server-crash = restart`: restarting the old primary is preferred to losing WAL.
 class OnServerCrashTest {
 
     private static final Duration SOON = Duration.ofSeconds(2);
 
     private final World world = World.ofNodes(3, World.RULES.conduct().with(FailoverRules.OnServerCrash.RESTART));
 
-    /// The primary crashes with more than anybody has, and the chosen standby cannot fetch it.
+    /// The primary crashes with WAL that no standby has, and the chosen standby cannot fetch it.
     private void crashAndMissTheTail() {
         world.get(1).lsn += 500;
         world.get(2).promotes = false;
@@ -41,7 +41,7 @@ class OnServerCrashTest {
     }
 
     @Test
-    void theOldPrimaryIsWaitedForAndChosenWhenTheTailWasMissed() {
+    void waitsForOldPrimaryWhenWalTailWasMissed() {
         crashAndMissTheTail();
         world.run(Duration.ofSeconds(5));
         assertThat(world.phase()).isInstanceOf(Phase.Freezing.class);
@@ -56,7 +56,7 @@ class OnServerCrashTest {
     }
 
     @Test
-    void aStandbyIsPromotedWhenTheOldPrimaryDoesNotComeBack() {
+    void promotesStandbyWhenOldPrimaryDoesNotReturn() {
         crashAndMissTheTail();
         world.run(Duration.ofSeconds(5));
         assertThat(world.phase()).isInstanceOf(Phase.Freezing.class);
@@ -67,7 +67,7 @@ class OnServerCrashTest {
     }
 
     @Test
-    void anOldPrimaryWhoseHostIsGoneIsNotWaitedFor() {
+    void doesNotWaitForOldPrimaryWhoseHostIsLost() {
         crashAndMissTheTail();
         world.get(1).silent = true;
         assertThat(world.runUntil(() -> world.isSteady(3), Duration.ofSeconds(10)))
@@ -75,16 +75,17 @@ class OnServerCrashTest {
     }
 
     @Test
-    void aStandbyThatHoldsAsMuchIsPromotedWithoutTheOldPrimary() {
+    void promotesCaughtUpStandbyWithoutWaiting() {
         world.get(1).crash();
         world.read(world.get(1).beat());
         assertThat(world.runUntil(() -> world.isSteady(2), SOON)).isTrue();
         assertThat(world.view().primary()).contains(new NodeId(2));
     }
 
-    /// O2, F5a: another service goes on from the stored phase, and has heard nothing of the old primary's agent yet.
+    /// Rules O2, F5a: another instance continues from the stored phase before it has a heartbeat from the old
+    /// primary.
     @Test
-    void whoTakesAnElectionOverLetsTheTailBeFetched() {
+    void instanceThatTakesOverElectionOffersWalTail() {
         world.get(2).cut = true;
         world.get(3).cut = true;
         world.get(1).lsn += 500;

@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// What the view says of who opened which timeline (rule R4).
+/// The view records which term opened each timeline (rule R4).
 class OpenedTimelinesTest {
 
     private static final Duration LATER = Duration.ofSeconds(20);
@@ -41,12 +41,12 @@ class OpenedTimelinesTest {
     }
 
     @Test
-    void aNumberOpenedAgainBelongsToTheLaterTermAlone() {
+    void reusedTimelineNumberBelongsToLaterTerm() {
         long first = world.get(3).timeline;
         replace(1, 2);
         Timeline twice = new Timeline(world.get(2).timeline);
         Term earlier = world.view().term();
-        // as if it had never heard of that timeline
+        // simulate a standby that never saw that timeline
         world.get(3).timeline = first;
         replace(2, 3);
         assertThat(world.get(3).timeline).isEqualTo(twice.value());
@@ -56,7 +56,7 @@ class OpenedTimelinesTest {
     }
 
     @Test
-    void aPrimaryThatIsReaffirmedHasOpenedNothing() {
+    void reaffirmedPrimaryOpensNoTimeline() {
         List<ClusterView.Opened> before = opened();
         Term term = world.view().term();
         world.get(2).hearsPrimary = true;

@@ -19,18 +19,19 @@ import java.util.Random;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Anything may happen to the agents and the service; what must never happen does not.
+/// Checks the safety invariants under random faults of the agents and the service.
 class RandomWalkTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20})
-    void oneWriterAtMostAtEveryStepWhoeverIsCutOff(long seed) {
+    void hasAtMostOneWriterUnderNetworkPartitions(long seed) {
         for (long run = seed * 10; run < seed * 10 + 10; run++) {
             walkCutOff(run);
         }
     }
 
-    /// Leases alone keep the primary single here: who is cut off reads nothing, and writes until its lease is over.
+    /// Only leases prevent a second primary here: a disconnected node reads nothing and writes until its lease
+    /// expires.
     private static void walkCutOff(long seed) {
         Random random = new Random(seed);
         World world = World.ofNodes(2 + random.nextInt(3));
@@ -59,7 +60,7 @@ class RandomWalkTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20})
-    void invariantsHoldAndAWritablePrimaryIsReachedOnceFaultsStop(long seed) {
+    void keepsInvariantsAndRecoversAfterFaultsStop(long seed) {
         Random random = new Random(seed);
         World world = World.ofNodes(3);
         world.afterStep = () -> assertOneWriterAtMost(world, seed);
@@ -84,8 +85,7 @@ class RandomWalkTest {
         ScriptedAgent agent = agents.get(random.nextInt(agents.size()));
         switch (random.nextInt(12)) {
             case 0 -> agent.crash();
-            // a host that dies takes its server with it; a server whose agent alone is gone is issue 3's guard's
-            // task
+            // a lost host takes its server down too; the guard handles a server that has lost only its agent
             case 1 -> {
                 agent.crash();
                 agent.silent = true;
@@ -122,7 +122,7 @@ class RandomWalkTest {
                 .hasSizeLessThan(2);
     }
 
-    /// Terms and versions only grow, and each view stands on the one before.
+    /// Terms and versions only increase, and each view is based on the previous one.
     private static void assertLog(List<Decision> log, long seed) {
         ClusterView before = null;
         for (Decision decision : log) {

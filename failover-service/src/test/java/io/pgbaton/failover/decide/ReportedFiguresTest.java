@@ -35,7 +35,7 @@ class ReportedFiguresTest {
     private final ScriptedAgent primary = world.get(1);
 
     @Test
-    void heartbeatsThatKafkaDeliversLateDoNotShortenTheOutage() {
+    void delayedHeartbeatsDoNotShortenOutage() {
         List<Heartbeat> delayed = new ArrayList<>();
         world.blind = true;
         beatInto(delayed, 4);
@@ -49,7 +49,7 @@ class ReportedFiguresTest {
     }
 
     @Test
-    void aBacklogReadByANewInstanceYieldsNoDuration() {
+    void backlogReadByNewInstanceYieldsNoDuration() {
         List<Heartbeat> delayed = new ArrayList<>();
         world.blind = true;
         beatInto(delayed, 4);
@@ -63,7 +63,7 @@ class ReportedFiguresTest {
     }
 
     @Test
-    void anEarlierLossOfPunctualityDoesNotLengthenALaterOutage() {
+    void earlierHeartbeatDelayDoesNotLengthenOutage() {
         world.blind = true;
         world.run(Duration.ofSeconds(1));
         world.blind = false;
@@ -74,7 +74,7 @@ class ReportedFiguresTest {
     }
 
     @Test
-    void theTimeInWhichThePrimaryHangsIsOutage() {
+    void outageIncludesTimeThatPrimaryHangs() {
         Instant stopped = world.now();
         primary.loseAnswers();
         world.run(Duration.ofSeconds(10));
@@ -84,7 +84,7 @@ class ReportedFiguresTest {
     }
 
     @Test
-    void aPauseThatDelaysTheElectionIsOutage() {
+    void outageIncludesPauseThatDelaysElection() {
         world.ask(new Request.Pause("maintenance", world.now().plusSeconds(20)));
         world.run(HEARTBEAT);
         Instant stopped = crash();
@@ -95,7 +95,7 @@ class ReportedFiguresTest {
     }
 
     @Test
-    void aFailedCandidateChangesNeitherTheStartOfTheOutageNorTheFormerPrimary() {
+    void failedCandidateChangesNeitherOutageStartNorFormerPrimary() {
         primary.lsn += 100;
         world.run(HEARTBEAT);
         world.get(2).promotes = false;
@@ -110,7 +110,7 @@ class ReportedFiguresTest {
     }
 
     @Test
-    void aServiceThatStartsDuringTheOutageReportsNoDuration() {
+    void serviceStartedDuringOutageReportsNoDuration() {
         primary.crash();
         world.restartService();
 
@@ -118,7 +118,7 @@ class ReportedFiguresTest {
     }
 
     @Test
-    void aSlowShutdownIsPartOfASwitchover() {
+    void switchoverDurationIncludesSlowShutdown() {
         startSlowSwitchover();
         // the checkpoint before the shutdown does not block clients
         world.run(Duration.ofSeconds(3));
@@ -131,7 +131,7 @@ class ReportedFiguresTest {
     }
 
     @Test
-    void theTimeInWhichPgBouncerHoldsClientsIsPartOfASwitchover() {
+    void switchoverDurationIncludesPgBouncerPause() {
         primary.pooler = true;
         world.run(HEARTBEAT);
         Instant held = world.now();
@@ -145,7 +145,7 @@ class ReportedFiguresTest {
     }
 
     @Test
-    void aSwitchoverThatAnotherInstanceStartedHasNoDuration() {
+    void switchoverStartedByAnotherInstanceHasNoDuration() {
         primary.pooler = true;
         world.run(HEARTBEAT);
         startSlowSwitchover();
@@ -163,7 +163,7 @@ class ReportedFiguresTest {
     }
 
     @Test
-    void aRescuedWalTailIsNotMissing() {
+    void fetchedWalTailIsNotReportedAsLost() {
         primary.lsn += 500;
         world.run(HEARTBEAT);
         ScriptedAgent candidate = world.get(2);
@@ -181,7 +181,7 @@ class ReportedFiguresTest {
     }
 
     @Test
-    void walWrittenOnTheNewTimelineDoesNotHideALoss() {
+    void walOnNewTimelineDoesNotHideLoss() {
         primary.lsn += 500;
         world.run(HEARTBEAT);
         world.get(2).promotes = false;
@@ -194,7 +194,7 @@ class ReportedFiguresTest {
     }
 
     @Test
-    void anUnknownLossIsNotReportedAsZero() {
+    void unknownLossIsNotReportedAsZero() {
         world.get(2).promotes = false;
         crash();
         awaitPromoting();

@@ -18,13 +18,13 @@ import java.time.Duration;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/// Rule D2: which of two agents under one node id is believed.
+/// Rule D2: which agent is trusted when two use the same node ID.
 class SecondAgentTest {
 
     private final World world = World.ofNodes(3);
 
     @BeforeEach
-    void allSayWhoTheyAre() {
+    void assignInstallations() {
         for (int node = 1; node <= 3; node++) {
             world.get(node).installed("own-" + node, 1, "host-" + node);
         }
@@ -55,7 +55,7 @@ class SecondAgentTest {
     }
 
     @Test
-    void theProfileOfTheOneInForceStaysAndTheSecondIsToldOnce() {
+    void keepsRegisteredProfileAndReportsSecondAgentOnce() {
         NodeProfile before = profile(1);
         speak(copyOf(1), 20);
 
@@ -64,12 +64,12 @@ class SecondAgentTest {
         assertThat(world.told(EventKind.AGENT_REFUSED)).isEqualTo(1);
         assertThat(world.last(EventKind.AGENT_REFUSED).outcome().data())
                 .containsEntry("reason", Reason.DUPLICATE_NODE.name());
-        assertThat(world.last(EventKind.AGENT_REFUSED).outcome().details()).contains("a second agent");
+        assertThat(world.last(EventKind.AGENT_REFUSED).outcome().details()).contains("A second agent");
     }
 
-    /// L4: else another primary is chosen while the first one writes.
+    /// Rule L4: otherwise another primary would be chosen while the first one accepts writes.
     @Test
-    void itsFirstWordReleasesNothing() {
+    void secondAgentCannotReleaseLease() {
         ScriptedAgent copy = copyOf(1);
         copy.term = world.view().term();
         copy.crash();
@@ -80,7 +80,7 @@ class SecondAgentTest {
     }
 
     @Test
-    void norDoesItForAServiceThatHasJustBegun() {
+    void secondAgentCannotReleaseLeaseAfterServiceRestart() {
         ScriptedAgent copy = copyOf(1);
         copy.term = world.view().term();
         copy.crash();
@@ -91,9 +91,9 @@ class SecondAgentTest {
         assertThat(world.phase()).isInstanceOf(Phase.Steady.class);
     }
 
-    /// F1: the primary is dead, and who speaks in its name keeps nobody from taking over.
+    /// Rule F1: an agent that uses a dead primary's node ID does not prevent the failover.
     @Test
-    void itProlongsNoSilence() {
+    void secondAgentDoesNotDelayFailover() {
         world.get(1).silent = true;
         ScriptedAgent copy = copyOf(1);
         for (int i = 0; i < 30 && !world.isSteady(2); i++) {
@@ -104,7 +104,7 @@ class SecondAgentTest {
     }
 
     @Test
-    void aStandbyIsTakenOverWhenItsAgentHasBeenSilentForALease() {
+    void replacesStandbyAgentAfterOneLeaseOfSilence() {
         world.get(3).silent = true;
         speak(copyOf(3), 1);
         assertThat(profile(3).installation()).isEqualTo("own-3");
@@ -115,7 +115,7 @@ class SecondAgentTest {
     }
 
     @Test
-    void anAgentThatIsStartedAgainIsTakenAtOnce() {
+    void acceptsRestartedAgentImmediately() {
         world.get(1).installed("own-1", 2, "host-1").crash();
         world.read(world.get(1).beat());
         world.decide();
@@ -124,7 +124,7 @@ class SecondAgentTest {
         assertThat(world.told(EventKind.AGENT_REFUSED)).isZero();
     }
 
-    /// The agent of `node` is started again, with another state directory and the same server, which is down.
+    /// Restarts the agent of `node` with a new state directory and the same server, which is down.
     private void losesItsState(World in, int node) {
         ScriptedAgent before = in.get(node);
         ScriptedAgent fresh = in.agent(node).installed("new-" + node, 1, "host-" + node + "-again");
@@ -132,9 +132,9 @@ class SecondAgentTest {
         fresh.timeline = before.timeline;
     }
 
-    /// There is nobody else whose promise could end the lease, and nobody whose grant could have prolonged it.
+    /// No other node could end the lease with a promise or have extended it with a grant.
     @Test
-    void theOnlyNodeBecomesPrimaryAgainWithANewInstallation() {
+    void singleNodeBecomesPrimaryAgainWithNewInstallation() {
         World alone = World.ofNodes(1);
         alone.get(1).installed("own-1", 1, "host-1");
         alone.run(Duration.ofSeconds(2));
@@ -149,7 +149,7 @@ class SecondAgentTest {
     }
 
     @Test
-    void aClusterOfNewInstallationsElects() {
+    void electsPrimaryWhenAllInstallationsAreNew() {
         for (int node = 1; node <= 3; node++) {
             losesItsState(world, node);
         }
@@ -166,9 +166,9 @@ class SecondAgentTest {
                 .isTrue();
     }
 
-    /// A standby with priority 0 is asked for no grant, and can save nothing.
+    /// A standby with priority 0 is never asked for a grant and cannot take over.
     @Test
-    void thePrimarysNewInstallationIsTakenWhereNobodyElseMayBeChosen() {
+    void acceptsNewInstallationOfPrimaryWithoutElectableStandby() {
         world.get(2).election(0, "default", true).installed("own-2", 1, "host-2");
         world.get(3).election(0, "default", true).installed("own-3", 1, "host-3");
         assertThat(world.runUntil(
@@ -186,9 +186,9 @@ class SecondAgentTest {
                 .isTrue();
     }
 
-    /// What was advised: start the old primary again. Its agent has found no state directory.
+    /// The operator follows the advice to start the old primary, but its agent has lost the state directory.
     @Test
-    void theOldPrimaryThatHasMoreMayComeBackWithANewInstallation() {
+    void oldPrimaryWithMoreWalMayReturnWithNewInstallation() {
         world.get(1).lsn += 5_000;
         world.run(Duration.ofSeconds(1));
         world.get(1).silent = true;
@@ -200,10 +200,10 @@ class SecondAgentTest {
                 .isTrue();
     }
 
-    /// Its host was set up anew from last night's backup. What it had is gone, and the standbys have the most. They
-    /// still lack more than the lag limit of what it had written, so an operator must accept that.
+    /// The primary's host was restored from an older backup, so the standbys have the most WAL. They are still
+    /// behind its last known position by more than the lag limit, so an operator must accept the loss.
     @Test
-    void oneThatWasRestoredFromABackupIsNotChosenOverWhoHasMore() {
+    void doesNotPreferPrimaryRestoredFromBackup() {
         world.get(1).lsn += 5_000;
         world.run(Duration.ofSeconds(1));
         world.get(1).silent = true;
@@ -223,17 +223,17 @@ class SecondAgentTest {
                 .containsOnly(new NodeId(2));
     }
 
-    /// The first agents may live on together, without the bus: their primary lives by grants that no copy has taken
-    /// back.
+    /// The original agents may still be running without Kafka. Their primary keeps its lease through grants that no
+    /// copy has revoked.
     @Test
-    void copiesThatStandElsewhereElectNobody() {
+    void copiesOnOtherHostsCannotElectPrimary() {
         for (int node = 1; node <= 3; node++) {
             world.get(node).silent = true;
         }
         for (int i = 0; i < 40; i++) {
             for (int node = 1; node <= 3; node++) {
                 ScriptedAgent copy = copyOf(node);
-                // nobody reaches it at the address it names, so it names no installation
+                // a copy is not reachable at its advertised address, so it reports no installation
                 copy.profile = unnamed(copy.profile);
                 world.read(copy.beat());
                 copy.describe().ifPresent(world::read);
@@ -253,9 +253,9 @@ class SecondAgentTest {
                 new NodeProfile.Software("test", 150000));
     }
 
-    /// An upgrade that was taken back: agents of before say no installation.
+    /// After a rolled-back upgrade, agents of the older version report no installation.
     @Test
-    void anAgentThatNamesNoInstallationIsHeard() {
+    void acceptsAgentWithoutInstallation() {
         ScriptedAgent older = world.get(1);
         older.boot = "boot-of-an-older-agent";
         older.profile = unnamed(older.profile);
@@ -265,13 +265,13 @@ class SecondAgentTest {
         assertThat(world.view().term()).isEqualTo(new Term(1));
         older.crash();
         assertThat(world.runUntil(() -> world.isSteady(2), Duration.ofSeconds(2)))
-                .as("its release counts at once")
+                .as("its release takes effect immediately")
                 .isTrue();
     }
 
-    /// The event's id must not be that of the one before, or readers drop it as a repetition.
+    /// The second event needs a new ID, or consumers drop it as a duplicate.
     @Test
-    void anotherCopyWeeksLaterIsToldAnew() {
+    void reportsLaterCopyInNewEvent() {
         speak(copyOf(1), 3);
         world.run(Duration.ofSeconds(30));
         ScriptedAgent another = copyOf(1).installed("another-copy", 1, "a-third-host");
@@ -284,9 +284,9 @@ class SecondAgentTest {
                 .hasSize(2);
     }
 
-    /// A machine that was cloned with its state directory: the same installation, and another boot of a host.
+    /// A machine cloned with its state directory has the same installation and a different host boot ID.
     @Test
-    void aClonedMachineReleasesNothingWhileTheFirstOneSpeaks() {
+    void clonedMachineCannotReleaseLeaseWhileOriginalRuns() {
         ScriptedAgent clone = new ScriptedAgent(world.cluster, 1).installed("own-1", 2, "host-1-cloned");
         clone.term = world.view().term();
         clone.fenced = Term.highest(clone.term, new Term(99));

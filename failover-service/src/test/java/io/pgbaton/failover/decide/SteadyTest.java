@@ -23,7 +23,7 @@ class SteadyTest {
     private final World world = World.ofNodes(3);
 
     @Test
-    void aRegisteredClusterHasAPrimaryAndElectableStandbys() {
+    void registeredClusterHasPrimaryAndElectableStandbys() {
         assertThat(world.isSteady(1)).isTrue();
         assertThat(world.view().term().value()).isEqualTo(1);
         assertThat(world.view().members()).allMatch(ClusterView.Member::electable);
@@ -31,7 +31,7 @@ class SteadyTest {
     }
 
     @Test
-    void nothingIsWrittenWhileNothingHappens() {
+    void writesNothingWhileIdle() {
         int before = world.log.size();
         world.run(Duration.ofMinutes(5));
         assertThat(world.log).hasSize(before);
@@ -39,12 +39,13 @@ class SteadyTest {
     }
 
     @Test
-    void theViewInForceIsWrittenAgainAndChangesNothing() {
+    void rewritesCurrentViewPeriodicallyWithoutChangingIt() {
         ClusterView before = world.view();
         int written = world.log.size();
         world.run(Duration.ofMinutes(125));
         assertThat(world.log).hasSize(written + 1);
         assertThat(world.logged(Decision.ViewChanged.class).getLast().view()).isEqualTo(before);
+        assertThat(world.logged(Decision.ViewChanged.class).getLast().reason()).isEqualTo(Reason.VIEW_REPEATED);
         assertThat(world.view()).isEqualTo(before);
 
         world.restartService();
@@ -55,7 +56,7 @@ class SteadyTest {
     }
 
     @Test
-    void aReceiverThatFlapsMakesNoNewViews() {
+    void flappingWalReceiverCreatesNoViews() {
         long before = world.view().version();
         for (int i = 0; i < 20; i++) {
             world.get(2).upstream = i % 2 == 0 ? null : new NodeId(1);
@@ -65,7 +66,7 @@ class SteadyTest {
     }
 
     @Test
-    void aStandbyThatIsGoneForLongIsToldAndNotElectableUntilItIsBack() {
+    void reportsUnavailableStandbyAndExcludesItUntilItReturns() {
         world.get(2).silent = true;
         world.run(Duration.ofSeconds(10));
         assertThat(world.told(EventKind.STANDBY_FAILURE)).isEqualTo(1);
@@ -78,7 +79,7 @@ class SteadyTest {
     }
 
     @Test
-    void aDetachedStandbyIsToldToFollowAgainAndAgainButNotAtHeartbeatRate() {
+    void repeatsFollowCommandAtLimitedRate() {
         world.get(2).stubborn = true;
         world.get(2).upstream = null;
         long before = world.logged(Decision.Follow.class).size();
@@ -87,7 +88,7 @@ class SteadyTest {
     }
 
     @Test
-    void aStoppedStandbyIsToldToRejoin() {
+    void sendsRejoinToStoppedStandby() {
         world.get(3).state = ServerState.STOPPED;
         world.run(Duration.ofSeconds(6));
         assertThat(world.get(3).upstream).isEqualTo(new NodeId(1));
@@ -95,7 +96,7 @@ class SteadyTest {
     }
 
     @Test
-    void aSecondWritableNodeIsToldToRejoin() {
+    void sendsRejoinToSecondWritableNode() {
         world.get(3).role = Role.PRIMARY;
         world.get(3).stubborn = true;
         world.run(Duration.ofSeconds(6));
@@ -104,7 +105,7 @@ class SteadyTest {
     }
 
     @Test
-    void aNewcomerJoinsAndBecomesElectable() {
+    void newNodeJoinsAndBecomesElectable() {
         ScriptedAgent newcomer = world.agent(4);
         newcomer.upstream = new NodeId(1);
         world.run(Duration.ofSeconds(3));
@@ -113,7 +114,7 @@ class SteadyTest {
     }
 
     @Test
-    void aNodeOfAnotherSystemIsRefusedOnce() {
+    void refusesNodeWithDifferentSystemIdOnce() {
         world.agent(4).system = new SystemId("42");
         world.run(Duration.ofSeconds(30));
         assertThat(world.told(EventKind.AGENT_REFUSED)).isEqualTo(1);
@@ -123,7 +124,7 @@ class SteadyTest {
     }
 
     @Test
-    void twoAgentsUnderOneNodeIdAreRefusedOnceAndNotElectable() {
+    void reportsDuplicateNodeIdOnceAndExcludesNode() {
         ScriptedAgent twin = new ScriptedAgent(world.cluster, 3);
         twin.boot = "boot-2";
         for (int i = 0; i < 10; i++) {
@@ -137,7 +138,7 @@ class SteadyTest {
     }
 
     @Test
-    void aTwinOfThePrimaryCannotReleaseItsLease() {
+    void duplicateOfPrimaryCannotReleaseLease() {
         ScriptedAgent twin = new ScriptedAgent(world.cluster, 1);
         twin.boot = "boot-2";
         for (int i = 0; i < 6; i++) {
@@ -152,14 +153,14 @@ class SteadyTest {
     }
 
     @Test
-    void anAgentThatRestartsIsNoDuplicate() {
+    void restartedAgentIsNotDuplicate() {
         world.get(2).boot = "boot-2";
         world.run(Duration.ofSeconds(20));
         assertThat(world.events).isEmpty();
     }
 
     @Test
-    void aNewConfigurationIsANewViewVersion() {
+    void configurationChangeCreatesNewView() {
         long before = world.view().version();
         world.get(2).election(50, "elsewhere", true);
         world.run(Duration.ofSeconds(1));
@@ -168,7 +169,7 @@ class SteadyTest {
     }
 
     @Test
-    void aViewNotBasedOnTheOneInForceChangesNothing() {
+    void ignoresViewNotBasedOnCurrentView() {
         ClusterView forged = new ClusterView(
                 world.cluster,
                 world.view().version() + 1,
@@ -177,29 +178,29 @@ class SteadyTest {
                 world.view().members());
         long stale = world.view().version() - 1;
         world.read(new FailoverEvent.DecisionRead(
-                new Decision.ViewChanged(forged, stale, Reason.NO_CANDIDATE, "a loser of the log's order")));
+                new Decision.ViewChanged(forged, stale, Reason.NO_CANDIDATE, "a conflicting write that lost")));
         assertThat(world.isSteady(1)).isTrue();
     }
 
     @Test
-    void aBusThatWasAwayIsNoSilence() {
+    void kafkaOutageDoesNotCountAsSilence() {
         for (int seconds : new int[] {2, 3, 60, 300}) {
             world.blind = true;
             world.run(Duration.ofSeconds(seconds).plusMillis(50));
             world.blind = false;
-            // the worst order: the service is back before the agents are, and its marker passes
+            // worst case: the service reconnects before the agents, and its marker is delivered
             world.agents.values().forEach(agent -> agent.silent = true);
             world.run(Duration.ofMillis(1200));
             world.agents.values().forEach(agent -> agent.silent = false);
             world.run(Duration.ofSeconds(20));
             assertThat(world.isSteady(1)).isTrue();
-            assertThat(world.view().term().value()).as("away for %d s", seconds).isEqualTo(1);
+            assertThat(world.view().term().value()).as("outage of %d s", seconds).isEqualTo(1);
         }
         assertThat(world.logged(Decision.Freeze.class)).isEmpty();
     }
 
     @Test
-    void aPrimaryThatDiedWhileTheBusWasAwayIsReplacedAfterAWholeLease() {
+    void replacesPrimaryLostDuringKafkaOutageAfterFullLease() {
         world.blind = true;
         world.run(Duration.ofMillis(60_050));
         world.get(1).silent = true;
@@ -211,7 +212,7 @@ class SteadyTest {
     }
 
     @Test
-    void aPausedServiceFailsNobodyOver() {
+    void stalledServiceStartsNoFailover() {
         for (int seconds : new int[] {1, 2, 4, 60}) {
             world.pause(Duration.ofSeconds(seconds));
             world.run(Duration.ofSeconds(10));
@@ -223,7 +224,7 @@ class SteadyTest {
     }
 
     @Test
-    void aHeartbeatOfTheLeftBootThatArrivesLateIsNoTwin() {
+    void lateHeartbeatOfPreviousBootIsNotDuplicate() {
         Heartbeat late = world.get(1).beat();
         world.get(1).boot = "boot-2";
         world.get(1).crash();
@@ -236,7 +237,7 @@ class SteadyTest {
     }
 
     @Test
-    void aHeartbeatOfTheLeftBootDoesNotHideTheRelease() {
+    void lateHeartbeatOfPreviousBootDoesNotHideRelease() {
         Heartbeat late = world.get(1).beat();
         world.get(1).boot = "boot-2";
         world.get(1).crash();
@@ -247,7 +248,7 @@ class SteadyTest {
     }
 
     @Test
-    void aServiceThatTakesOverKnowsHowFarTheLostPrimaryWas() {
+    void restartedServiceKnowsPositionOfLostPrimary() {
         world.get(1).lsn += 5000;
         world.run(Duration.ofSeconds(1));
         world.get(1).silent = true;

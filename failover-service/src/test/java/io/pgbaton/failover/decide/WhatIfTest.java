@@ -22,7 +22,7 @@ class WhatIfTest {
     private final World world = World.ofNodes(3);
 
     @Test
-    void whatIsForetoldOfThePrimarysDeathComesTrue() {
+    void predictionMatchesActualFailover() {
         world.get(3).lsn += 60;
         world.get(1).lsn += 100;
         world.run(A_WHILE);
@@ -36,8 +36,8 @@ class WhatIfTest {
         assertThat(foretold.blockers()).isEmpty();
         assertThat(foretold.candidates())
                 .extracting(Explanation.Weighed::name, Explanation.Weighed::why)
-                .contains(tuple("n2", "behind by 60 bytes"));
-        assertThat(world.view()).as("nothing is done").isEqualTo(before);
+                .contains(tuple("n2", "is behind by 60 bytes"));
+        assertThat(world.view()).as("the view is unchanged").isEqualTo(before);
 
         world.get(1).silent = true;
         assertThat(world.runUntil(() -> world.isSteady(3), Duration.ofSeconds(20)))
@@ -45,7 +45,7 @@ class WhatIfTest {
     }
 
     @Test
-    void aPauseIsInTheWay() {
+    void reportsPauseAsBlocker() {
         world.ask(new Request.Pause("maintenance", null));
         world.run(A_WHILE);
 
@@ -57,12 +57,12 @@ class WhatIfTest {
         assertThat(foretold.blockers())
                 .singleElement()
                 .asString()
-                .contains("alice paused it", "pgbaton service unpause");
-        assertThat(foretold.candidates()).as("who would be").anyMatch(Explanation.Weighed::chosen);
+                .contains("paused by alice", "pgbaton service unpause");
+        assertThat(foretold.candidates()).as("the candidate that would be chosen").anyMatch(Explanation.Weighed::chosen);
     }
 
     @Test
-    void aLagAboveTheLimitIsInTheWay() {
+    void reportsExcessiveLagAsBlocker() {
         world.get(1).lsn += World.RULES.maximumLag() + 1;
         world.run(A_WHILE);
 
@@ -73,7 +73,7 @@ class WhatIfTest {
     }
 
     @Test
-    void standbysWithManualFailoverAreInTheWay() {
+    void reportsManualFailoverAsBlocker() {
         world.get(2).election(100, "default", false);
         world.get(3).election(100, "default", false);
         world.run(A_WHILE);
@@ -82,7 +82,7 @@ class WhatIfTest {
     }
 
     @Test
-    void aStandbyThatIsNotHeardCannotTakeOver() {
+    void silentStandbyCannotTakeOver() {
         world.get(2).silent = true;
         world.get(3).silent = true;
         world.run(Duration.ofSeconds(5));
@@ -94,7 +94,7 @@ class WhatIfTest {
     }
 
     @Test
-    void aFailoverThatIsTooFreshIsInTheWay() {
+    void reportsRecentFailoverAsBlocker() {
         World fresh = World.ofNodes(3, new FailoverRules.Conduct(Duration.ofMinutes(10), false));
         fresh.get(1).crash();
         fresh.read(fresh.get(1).beat());
@@ -107,39 +107,39 @@ class WhatIfTest {
     }
 
     @Test
-    void aStandbysDeathChangesNoPrimaryAndLeavesOneLess() {
+    void standbyFailureKeepsPrimaryAndReducesCandidates() {
         WhatIf foretold = world.whatIf(3);
 
         assertThat(foretold.outcome().failsOver()).isFalse();
         assertThat(foretold.outcome().primary()).isEqualTo(new NodeId(1));
         assertThat(foretold.outcome().summary())
-                .isEqualTo("n1 would stay primary without n3; of 2 nodes that may be promoted 1 would be left");
+                .isEqualTo("n1 would stay primary without n3; 1 of 2 electable standbys would remain");
         assertThat(foretold.blockers()).isEmpty();
     }
 
     @Test
-    void theDeathOfTheLastStandbyLeavesNobodyToTakeOver() {
+    void reportsThatNoCandidateRemainsAfterLastStandby() {
         World two = World.ofNodes(2);
 
         assertThat(two.whatIf(2).blockers())
                 .singleElement()
                 .asString()
-                .startsWith("after it nobody could take over from n1");
+                .startsWith("no remaining standby could take over from n1");
     }
 
     @Test
-    void whileThePrimaryChangesNothingIsForetold() {
+    void predictsNothingDuringPromotion() {
         world.get(2).promotes = false;
         world.get(1).crash();
         world.read(world.get(1).beat());
         assertThat(world.runUntil(() -> world.phase() instanceof Phase.Promoting, A_WHILE))
                 .isTrue();
 
-        assertThat(world.whatIf(2).blockers()).containsExactly("a promotion is under way");
+        assertThat(world.whatIf(2).blockers()).containsExactly("a promotion is in progress");
     }
 
     @Test
-    void whoHasNotReachedTheNewPrimarysTimelineWouldTakeOver() {
+    void standbyOnPreviousTimelineWouldTakeOver() {
         world.get(1).crash();
         world.get(1).silent = true;
         assertThat(world.runUntil(() -> world.phase() instanceof Phase.Promoting, Duration.ofSeconds(10)))

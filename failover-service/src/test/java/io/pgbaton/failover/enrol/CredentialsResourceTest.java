@@ -23,7 +23,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The resource as Quarkus calls it.
+/// Calls the resource methods directly, as Quarkus does.
 class CredentialsResourceTest {
 
     private static CredentialsResource resource(Optional<AuthorityFolder> folder) {
@@ -40,7 +40,7 @@ class CredentialsResourceTest {
     }
 
     @Test
-    void aNodeJoinsByItsTokenAlone(@TempDir Path path) throws Exception {
+    void nodeJoinsWithTokenOnly(@TempDir Path path) throws Exception {
         AuthorityFolder folder = new AuthorityFolder(path.resolve("authority"));
         Authority.create(folder, "prod", InstantSource.system());
         Files.writeString(folder.issuer(), "https://s1:8741");
@@ -58,18 +58,18 @@ class CredentialsResourceTest {
         assertThat(JsonCodec.read((byte[]) joined.getEntity(), IssuedCredentials.class))
                 .isInstanceOf(JsonCodec.Known.class);
         assertError(resource.join(request), 403, "was used already");
-        assertError(resource.join("{}"), 400, "the body is no JoinRequest");
-        assertError(resource.renew("nonsense"), 400, "the body is no RenewalRequest");
+        assertError(resource.join("{}"), 400, "is not a valid JoinRequest");
+        assertError(resource.renew("nonsense"), 400, "is not a valid RenewalRequest");
         assertThat(resource.trust().getStatus()).isEqualTo(200);
     }
 
     @Test
-    void withoutAnAuthorityItSaysSo() {
-        assertError(resource(Optional.empty()).trust(), 404, "pgbaton.security.authority is not set here");
+    void returnsNotFoundWithoutCa() {
+        assertError(resource(Optional.empty()).trust(), 404, "pgbaton.security.authority is not set");
     }
 
     @Test
-    void anAuthorityThatIsAwayIsNotTheAskersFault(@TempDir Path path) {
+    void returnsServiceUnavailableWhenCaIsUnreadable(@TempDir Path path) {
         assertError(resource(Optional.of(new AuthorityFolder(path))).trust(), 503, "cannot be read");
     }
 }

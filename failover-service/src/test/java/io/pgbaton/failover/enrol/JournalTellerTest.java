@@ -19,14 +19,14 @@ import org.junit.jupiter.api.io.TempDir;
 class JournalTellerTest {
 
     @Test
-    void eachEntryIsToldOnceAlsoAfterARestart(@TempDir Path folder) {
+    void publishesEachEntryOnceAcrossRestarts(@TempDir Path folder) {
         AuthorityJournal journal = new AuthorityJournal(new AuthorityFolder(folder), InstantSource.system());
         List<String> told = new ArrayList<>();
         JournalTeller.Audience audience = (kind, cluster, details, data) -> told.add(kind + " " + cluster + " " + data);
         assertThat(new JournalTeller(journal, audience).look()).isEmpty();
 
         journal.add(
-                EventKind.CREDENTIALS_REVOKED, new ClusterId("orders"), "node 1 is out", Map.of("principal", "alice"));
+                EventKind.CREDENTIALS_REVOKED, new ClusterId("orders"), "node 1 was revoked", Map.of("principal", "alice"));
         new JournalTeller(journal, audience).look();
         new JournalTeller(journal, audience).look();
         journal.add(EventKind.KEY_ROTATED, ClusterId.FLEET, "a new key", Map.of());
@@ -37,12 +37,12 @@ class JournalTellerTest {
     }
 
     @Test
-    void onAFullDiskItIsToldOnceAllTheSame(@TempDir Path folder) throws IOException {
+    void publishesOnceWhenPositionCannotBeSaved(@TempDir Path folder) throws IOException {
         AuthorityJournal journal = new AuthorityJournal(new AuthorityFolder(folder), InstantSource.system());
         List<String> told = new ArrayList<>();
         JournalTeller teller = new JournalTeller(journal, (kind, _, _, _) -> told.add(kind.name()));
         journal.add(EventKind.KEY_ROTATED, ClusterId.FLEET, "a new key", Map.of());
-        // in the way of the file that says how far it was told
+        // blocks the file that stores the published position
         Path place = Files.createDirectory(folder.resolve("journal.told"));
         Files.createFile(place.resolve("x"));
         assertThat(teller.look()).isPresent();

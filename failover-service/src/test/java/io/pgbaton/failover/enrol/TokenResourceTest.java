@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// What a person's certificate is worth where it cannot be shown.
+/// Exchanges a user's client certificate for a token, for clients that cannot present the certificate.
 class TokenResourceTest {
 
     private static final List<Grant> GRANTS = List.of(new Grant(AccessRole.OPERATOR, "orders-*"));
@@ -36,7 +36,7 @@ class TokenResourceTest {
     private TokenResource resource;
 
     @BeforeEach
-    void make() {
+    void createCa() {
         AuthorityFolder folder = new AuthorityFolder(path.resolve("authority"));
         Authority.create(folder, "prod", InstantSource.system())
                 .issue(
@@ -60,23 +60,23 @@ class TokenResourceTest {
     }
 
     @Test
-    void aCertificateGetsATokenThatLastsNoLonger() {
+    void tokenExpiresNoLaterThanCertificate() {
         Response answer = resource.token(alice("certificate 4f2a"));
         assertThat(answer.getStatus()).as(body(answer)).isEqualTo(200);
         Instant until = Instant.parse(body(answer).replaceFirst("(?s).*\"until\":\"([^\"]+)\".*", "$1"));
         assertThat(until).isBetween(soon.minusSeconds(60), soon);
     }
 
-    /// Otherwise one would never end.
+    /// Otherwise a token could be renewed indefinitely.
     @ParameterizedTest
     @ValueSource(strings = {"token 4f2a", "provider", "no login"})
-    void nothingElseDoes(String proof) {
+    void refusesTokenForOtherCredentials(String proof) {
         assertThat(resource.token(alice(proof)).getStatus()).isEqualTo(403);
         assertThat(resource.token().getStatus()).isEqualTo(403);
     }
 
     @Test
-    void aBrowserGoesBackToTheMonitorThatItCameFrom() {
+    void redirectsBrowserToMonitor() {
         Response back = resource.back(alice("certificate 4f2a"), "https://m1.example.org:8742");
         assertThat(back.getStatus()).isEqualTo(303);
         assertThat(back.getHeaderString("Cache-Control")).isEqualTo("no-store");
@@ -96,15 +96,15 @@ class TokenResourceTest {
                 "https://m1.example.org\\@evil.example",
                 ""
             })
-    void andNowhereElse(String page) {
+    void refusesRedirectToOtherAddresses(String page) {
         Response refused = resource.back(alice("certificate 4f2a"), page);
         assertThat(refused.getStatus()).isEqualTo(400);
         assertThat(refused.getLocation()).isNull();
     }
 
     @Test
-    void withoutAnAuthorityItSaysSo() {
+    void reportsMissingCa() {
         assertThat(body(resource(Optional.empty()).token(alice("certificate 4f2a"))))
-                .contains("pgbaton.security.authority is not set here");
+                .contains("pgbaton.security.authority is not set");
     }
 }

@@ -23,7 +23,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/// Quarkus brings no newer registry.
+/// Uses the deprecated registry because Quarkus provides no newer one.
 @SuppressWarnings("deprecation")
 class RegistryMetersTest {
 
@@ -48,7 +48,7 @@ class RegistryMetersTest {
     }
 
     @Test
-    void theWaitForTheFirstAnswerIsAPhaseOfItsOwn() {
+    void recordsWaitForFirstResponseAsSeparatePhase() {
         meters.told(promoted(Map.of("frozen_ms", "20", "answered_ms", "61", "decided_ms", "63", "promoted_ms", "90")));
 
         assertThat(millisOf("answered")).isEqualTo(41);
@@ -58,9 +58,9 @@ class RegistryMetersTest {
         assertThat(alsoTold).hasSize(1);
     }
 
-    /// docs/metrics.md has them, and a scraper finds nothing wrong.
+    /// The metrics match docs/reference/metrics.md and pass promtool's checks.
     @Test
-    void whatItTellsIsThereFromTheStartAndDocumented() {
+    void registersAllDocumentedMetricsAtStartup() {
         meters.watch(new FailoverThread(
                 new KafkaSettings(BusAddress.plain("127.0.0.1:1"), 2),
                 World.RULES,

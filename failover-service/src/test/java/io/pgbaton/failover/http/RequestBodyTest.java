@@ -24,14 +24,14 @@ class RequestBodyTest {
     }
 
     @Test
-    void whoHasLoggedInIsNamedWhateverHeCallsHimself() {
+    void recordsAuthenticatedNameRegardlessOfByField() {
         assertThat(askedBy(ALICE, "")).isEqualTo("alice");
         assertThat(askedBy(ALICE, "\"by\":\"the DBA\",")).isEqualTo("alice (the DBA)");
     }
 
     @Test
-    void whoeverElseHasToSayWhoHeIs() {
+    void requiresByFieldWithoutAuthentication() {
         assertThat(askedBy(Caller.ANYBODY, "\"by\":\"bob\",")).isEqualTo("bob");
-        assertThatThrownBy(() -> askedBy(Caller.ANYBODY, "")).hasMessageContaining("says who asks");
+        assertThatThrownBy(() -> askedBy(Caller.ANYBODY, "")).hasMessageContaining("must identify the requester");
     }
 }

@@ -31,7 +31,7 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/// The resource as Quarkus calls it, on a real bus.
+/// Calls the resource methods directly, as Quarkus does, against a real Kafka broker.
 @RealKafka
 class RequestResourceTest {
 
@@ -95,14 +95,14 @@ class RequestResourceTest {
     }
 
     @Test
-    void beforeItHasCaughtUpNothingIsTaken() {
+    void rejectsRequestsBeforeCatchingUp() {
         assertError(resource.ask(cluster, REGISTER.formatted(false)), 503);
         assertError(resource.ask(cluster, REGISTER.formatted(true)), 503);
         assertError(new ExplainResource(service).explanations(cluster), 503);
     }
 
     @Test
-    void aMalformedBodyIsRefusedInOneLine() {
+    void rejectsMalformedBodyWithOneLineError() {
         for (String body : new String[] {
             "",
             "null",
@@ -128,7 +128,7 @@ class RequestResourceTest {
     }
 
     @Test
-    void whatNobodyKnowsIsNotFound() {
+    void returnsNotFoundForUnknownClusterOrRequest() {
         start();
         assertError(resource.ask(cluster, REGISTER.formatted(false)), 404);
         assertError(resource.view(cluster), 404);
@@ -138,7 +138,7 @@ class RequestResourceTest {
     }
 
     @Test
-    void rightsGoByTheLabelsThatWereSetByCommand() {
+    void exposesLabelsSetByCommandForAuthorization() {
         start();
         hearOfNode();
         assertThat(resource.ask(cluster, REGISTER.formatted(false)).getStatus()).isEqualTo(202);
@@ -154,7 +154,7 @@ class RequestResourceTest {
     }
 
     @Test
-    void aDryRunTellsAndARequestIsTaken() {
+    void answersDryRunAndAcceptsRequest() {
         start();
         hearOfNode();
         assertThat(body(new ExplainResource(service).explanations(cluster))).isEqualTo("[]");
@@ -162,11 +162,11 @@ class RequestResourceTest {
         assertThat(dry.getStatus()).isEqualTo(200);
         Response taken = resource.ask(cluster, REGISTER.formatted(false));
         assertThat(taken.getStatus()).as(body(taken)).isEqualTo(202);
-        assertThat(body(taken)).contains("\"id\"", "alice asked");
+        assertThat(body(taken)).contains("\"id\"", "Requested by alice");
     }
 
     @Test
-    void plainTextOverTheNetworkIsAWarning() {
+    void warnsAboutPlaintextToRemoteKafka() {
         FailoverService far =
                 new FailoverService(new Config("192.0.2.1:9092"), ServiceCredentials.none(), new SimpleMeterRegistry());
         assertThat(far.warnings())

@@ -19,7 +19,7 @@ class BrokerLimitsTest {
     private static final Duration LEASE = Duration.ofSeconds(3);
 
     @Test
-    void defaultBrokersGetHintsButNoAdviceThatBreaksOtherApplications() {
+    void hintsForDefaultBrokersDoNotBreakOtherApplications() {
         BrokerLimits defaults = new BrokerLimits(Duration.ofSeconds(6), Duration.ofMinutes(15));
         assertThat(defaults.session(LEASE)).isEqualTo(Duration.ofSeconds(6));
         assertThat(defaults.hints(LEASE)).hasSize(2);
@@ -30,14 +30,14 @@ class BrokerLimitsTest {
     }
 
     @Test
-    void tunedBrokersAllowASessionOfOneLease() {
+    void tunedBrokersAllowSessionOfOneLease() {
         BrokerLimits tuned = new BrokerLimits(Duration.ofSeconds(1), Duration.ofSeconds(60));
         assertThat(tuned.session(LEASE)).isEqualTo(LEASE);
         assertThat(tuned.hints(LEASE)).isEmpty();
     }
 
     @Test
-    void limitsAreReadFromTheBroker(@TempDir Path folder) throws InterruptedException {
+    void readsLimitsFromBroker(@TempDir Path folder) throws InterruptedException {
         BrokerSettings single = BrokerSettings.single(folder, FreePort.next(), FreePort.next());
         Map<String, String> limits =
                 Map.of("group.min.session.timeout.ms", "4000", "transaction.max.timeout.ms", "70000");

@@ -48,7 +48,7 @@ class AutoCreationTest {
     }
 
     @Test
-    void topicsEndUpSafeWhateverStartsFirst(@TempDir Path folder) throws ExecutionException, InterruptedException {
+    void topicsEndUpSafeInAnyStartOrder(@TempDir Path folder) throws ExecutionException, InterruptedException {
         List<BrokerSettings.Address> all = IntStream.rangeClosed(1, 3)
                 .mapToObj(id -> new BrokerSettings.Address(id, "127.0.0.1", FreePort.next(), FreePort.next()))
                 .toList();

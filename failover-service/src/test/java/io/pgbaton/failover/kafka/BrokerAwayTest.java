@@ -16,7 +16,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Kills its own broker and starts it again on the same port.
+/// Kills a dedicated broker and restarts it on the same port.
 class BrokerAwayTest {
 
     private static final FailoverRules RULES = new FailoverRules(
@@ -27,7 +27,7 @@ class BrokerAwayTest {
             16 << 20);
 
     @Test
-    void aBrokerThatWasAwayFailsNobodyOverAndAFailoverWorksAfterwards(@TempDir Path folder) {
+    void brokerOutageCausesNoFailoverAndFailoverWorksAfterward(@TempDir Path folder) {
         try (KafkaBroker broker = KafkaBroker.startIn(folder.resolve("broker"))) {
             KafkaSettings settings = new KafkaSettings(BusAddress.plain(broker.bootstrapServers()), 2);
             try (FailoverThread service = InstanceMain.service(settings, RULES, new InstanceMain.Silent());
@@ -38,7 +38,7 @@ class BrokerAwayTest {
                 List<ScriptedAgent> agents = bus.nodes(2);
 
                 broker.kill();
-                // longer than a lease: whoever counted this as silence would have elected somebody
+                // longer than a lease, so counting the outage as silence would open an election
                 await().atMost(BusProbe.PATIENCE).during(Duration.ofSeconds(8)).until(() -> !broker.isRunning());
                 broker.start();
                 await().atMost(BusProbe.PATIENCE)

@@ -42,7 +42,8 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.InterruptException;
 
-/// The agents of one cluster on a real bus: one thread lets them speak every 100 ms and read the decision log.
+/// Runs the scripted agents of one cluster against a real Kafka broker. One thread sends their heartbeats every 100
+/// ms and reads the decision log.
 final class BusProbe implements AutoCloseable {
 
     static final Duration PATIENCE = Duration.ofSeconds(60);
@@ -59,7 +60,7 @@ final class BusProbe implements AutoCloseable {
     private final Speaking speaking;
     private final Thread thread;
 
-    /// By which way to the bus a node speaks.
+    /// Supplies the Kafka settings that a node writes with.
     interface Speaking {
         KafkaSettings as(ClusterId cluster, NodeId node);
     }
@@ -68,7 +69,7 @@ final class BusProbe implements AutoCloseable {
         this(settings, settings, (_, _) -> settings);
     }
 
-    /// Reads by `settings`; `others` is for all that no node says.
+    /// Reads with `settings`. Records that do not come from a node are written with `others`.
     BusProbe(KafkaSettings settings, KafkaSettings others, Speaking speaking) {
         this(
                 settings,
@@ -90,7 +91,7 @@ final class BusProbe implements AutoCloseable {
         this.thread = Thread.ofPlatform().daemon().name("scripted-agents").unstarted(this::run);
     }
 
-    /// The topics must be there.
+    /// Requires the topics to exist.
     void start() {
         thread.start();
     }
@@ -111,7 +112,8 @@ final class BusProbe implements AutoCloseable {
         return started;
     }
 
-    /// The last view changed nothing but record that the primary has adopted the one before, so no further one is due.
+    /// Whether the last view only records that the primary adopted the previous one, so that no further view is
+    /// due.
     private boolean hasAcknowledgedLeaseTerms() {
         List<ClusterView> views = decisions.stream()
                 .filter(Decision.ViewChanged.class::isInstance)
@@ -134,7 +136,7 @@ final class BusProbe implements AutoCloseable {
         return isSteady(primary, 0);
     }
 
-    /// With at least so many `electable` nodes.
+    /// Also requires at least `electable` electable nodes.
     boolean isSteady(int primary, int electable) {
         return lastView()
                 .map(Decision.ViewChanged::view)
@@ -184,7 +186,7 @@ final class BusProbe implements AutoCloseable {
         var _ = producer.send(new ProducerRecord<>(topic.topicName(), keyOf(cluster), value));
     }
 
-    /// Under another cluster's key, and under this one's in another partition.
+    /// Sends `value` to every other partition, both with this cluster's key and with another cluster's key.
     void sendToWrongPlaces(Topic topic, byte[] value) {
         byte[] key = cluster.name().getBytes(StandardCharsets.UTF_8);
         Placement placement = new Placement(settings.partitions());
@@ -222,7 +224,7 @@ final class BusProbe implements AutoCloseable {
                 try {
                     consumer.poll(Duration.ofMillis(10)).forEach(this::read);
                 } catch (OffsetOutOfRangeException e) {
-                    // a topic was made anew
+                    // a topic was recreated
                     consumer.seekToBeginning(e.partitions());
                 }
                 if (System.nanoTime() - described > DESCRIBE_NANOS) {

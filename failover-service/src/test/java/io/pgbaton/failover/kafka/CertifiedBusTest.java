@@ -38,8 +38,7 @@ import org.apache.kafka.common.resource.ResourceType;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A broker that knows who calls by the certificates of the fleet, and what it says to those whom it does not
-/// let in.
+/// Tests the errors reported for a broker that authenticates clients with the fleet's certificates.
 class CertifiedBusTest {
 
     private static final String LOOPBACK = "127.0.0.1";
@@ -91,7 +90,7 @@ class CertifiedBusTest {
     }
 
     @Test
-    void whatIsWrongWithACertificateIsOneLine() throws Exception {
+    void reportsCertificateErrorsInOneLine() throws Exception {
         NewCredentials fleet = authority("fleet");
         NewCredentials others = authority("others");
         Identity node = new Identity.Node("prod", new ClusterId("orders"), new NodeId(1));

@@ -79,7 +79,7 @@ class FailoverOverKafkaTest {
     }
 
     @Test
-    void aReleaseIsAnsweredByAPromotionWithinMilliseconds() {
+    void promotesPromptlyAfterLeaseRelease() {
         List<ScriptedAgent> agents = bus.nodes(3);
         // durations are reported only once the service has seen the primary accept writes
         until(() -> service.fleet()
@@ -111,12 +111,12 @@ class FailoverOverKafkaTest {
     }
 
     @Test
-    void aSilentPrimaryIsReplacedOnlyAfterItsLeaseAndTheBarrier() {
+    void replacesSilentPrimaryOnlyAfterLeaseAndBarrier() {
         List<ScriptedAgent> agents = bus.nodes(3);
         agents.get(0).silent = true;
         long silentSince = System.nanoTime();
 
-        // on a busy host either may answer first
+        // on a busy host either standby may respond first
         until(() -> bus.isSteady(2) || bus.isSteady(3));
         Duration took = Duration.ofNanos(System.nanoTime() - silentSince);
         assertThat(took).isGreaterThan(RULES.lease().minusMillis(100));
@@ -124,7 +124,7 @@ class FailoverOverKafkaTest {
     }
 
     @Test
-    void aPrimaryThatStandbysStillHearIsKept() {
+    void keepsPrimaryThatStandbysStillReach() {
         List<ScriptedAgent> agents = bus.nodes(3);
         agents.get(1).hearsPrimary = true;
         agents.get(2).hearsPrimary = true;
@@ -138,7 +138,7 @@ class FailoverOverKafkaTest {
     }
 
     @Test
-    void aServiceThatRestartsInAnElectionCompletesIt() {
+    void completesElectionAfterRestart() {
         List<ScriptedAgent> agents = bus.nodes(3);
         agents.get(1).silent = true;
         agents.get(2).silent = true;
@@ -155,7 +155,7 @@ class FailoverOverKafkaTest {
     }
 
     @Test
-    void aServiceThatRestartsInAPromotionCompletesIt() {
+    void completesPromotionAfterRestart() {
         List<ScriptedAgent> agents = bus.nodes(3);
         agents.get(1).lsn += 4096;
         agents.get(1).promotes = false;
@@ -172,7 +172,7 @@ class FailoverOverKafkaTest {
     }
 
     @Test
-    void aSwitchoverEndsInAnAnswerToItsRequest() {
+    void switchoverCompletesItsRequest() {
         List<ScriptedAgent> agents = bus.nodes(3);
         Request request = bus.wish(new Request.Switchover(new NodeId(3)));
         bus.ask(request);
@@ -194,7 +194,7 @@ class FailoverOverKafkaTest {
     }
 
     @Test
-    void malformedAndUnknownRecordsArePassedOver() {
+    void skipsMalformedAndUnknownRecords() {
         for (Topic topic : List.of(Topic.HEARTBEATS, Topic.DECISIONS, Topic.REQUESTS, Topic.EVENTS)) {
             bus.send(topic, "not json".getBytes(StandardCharsets.UTF_8));
             bus.send(topic, "{\"type\":\"from-the-future\"}".getBytes(StandardCharsets.UTF_8));
@@ -206,9 +206,10 @@ class FailoverOverKafkaTest {
         assertThat(service.isReady()).isTrue();
     }
 
-    /// D1. It stood first in the log for a service that starts: the cluster had no decider for ever.
+    /// Rule D1: a misplaced record at the start of the decision log must not keep a new service from managing the
+    /// cluster.
     @Test
-    void recordsInTheWrongPlaceHarmNobody() {
+    void ignoresMisplacedRecords() {
         List<ScriptedAgent> agents = bus.nodes(3);
         Decision view = bus.lastView().orElseThrow();
         bus.sendToWrongPlaces(Topic.DECISIONS, JsonCodec.write(view));
@@ -226,7 +227,7 @@ class FailoverOverKafkaTest {
     }
 
     @Test
-    void allTopicsAreThereWithTheirSettings() throws ExecutionException, InterruptedException {
+    void createsAllTopicsWithConfiguredPartitionCount() throws ExecutionException, InterruptedException {
         try (Admin admin = Admin.create(settings.admin())) {
             for (Topic topic : Topic.values()) {
                 assertThat(admin.describeTopics(List.of(topic.topicName()))
@@ -240,7 +241,7 @@ class FailoverOverKafkaTest {
     }
 
     @Test
-    void aSingleBrokerIsReportedAsUnsafeButDoesNotAffectReadiness() {
+    void reportsSingleBrokerAsUnsafeButStaysReady() {
         until(() -> service.busCondition().unsafe().size() == Topic.values().length);
         until(() -> service.isReady() && service.busCondition().problems().isEmpty());
         assertThat(service.busCondition().warnings())
@@ -250,7 +251,7 @@ class FailoverOverKafkaTest {
     }
 
     @Test
-    void aNodeOfAnotherSystemIsRefusedOnce() {
+    void refusesNodeWithDifferentSystemId() {
         bus.nodes(3);
         ScriptedAgent stranger = bus.agent(4);
         stranger.system = new SystemId("42");

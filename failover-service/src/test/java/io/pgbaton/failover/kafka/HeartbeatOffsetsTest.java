@@ -25,13 +25,13 @@ class HeartbeatOffsetsTest {
     }
 
     @Test
-    void theOldestSampleIsJustOverALeaseOld() {
+    void oldestSampleIsJustOverOneLeaseOld() {
         growing(0, 20_000);
         assertThat(offsets.oldest(0, at(20_100))).contains(new HeartbeatOffsets.Sample(16_400, at(16_400)));
     }
 
     @Test
-    void aStallDoesNotCountAsSilence() {
+    void stallDoesNotCountAsSilence() {
         growing(0, 4_000);
         offsets.add(0, new HeartbeatOffsets.Sample(4_000, at(5_900)));
         assertThat(offsets.oldest(0, at(6_000))).isEmpty();

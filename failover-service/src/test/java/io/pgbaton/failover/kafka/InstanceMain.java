@@ -11,8 +11,8 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.UUID;
 
-/// One instance in a process of its own, for tests that kill and freeze it. It tells on standard output that it is
-/// ready, and what it owns whenever that changes, and ends with its standard input.
+/// Runs one failover service instance in a separate process, for tests that kill or suspend it. It prints its
+/// readiness and every change of its partitions to standard output, and exits when standard input is closed.
 final class InstanceMain {
 
     static final FailoverRules RULES = new FailoverRules(
@@ -21,7 +21,7 @@ final class InstanceMain {
             new FailoverRules.Timeouts(
                     Duration.ofMillis(500), Duration.ofSeconds(20), Duration.ofSeconds(20), Duration.ofSeconds(2)),
             16 << 20,
-            // two failovers follow each other, and nobody is there to acknowledge the first
+            // tests run two failovers in a row without acknowledging the first
             new FailoverRules.Conduct(Duration.ZERO, false));
 
     private static final Duration LOOK = Duration.ofMillis(20);
@@ -34,12 +34,12 @@ final class InstanceMain {
         service.start();
         Thread.ofPlatform().daemon().start(() -> tell(service));
         while (System.in.read() >= 0) {
-            // the parent has nothing to say; only the end counts
+            // wait for the parent to close the pipe
         }
         Runtime.getRuntime().halt(0);
     }
 
-    /// Not started yet.
+    /// Returns a service that has not been started.
     static FailoverThread service(KafkaSettings settings, FailoverRules rules, Meters meters) {
         return new FailoverThread(
                 settings,

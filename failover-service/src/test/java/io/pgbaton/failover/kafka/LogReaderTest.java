@@ -31,7 +31,7 @@ class LogReaderTest {
             List.of(LogReader.heartbeatsOf(0), LogReader.heartbeatsOf(1));
 
     @Test
-    void aStalledBrokerFailsALookupInTheBackgroundAndARetrySucceeds(@TempDir Path folder)
+    void lookupFailsInBackgroundOnStalledBrokerAndRetrySucceeds(@TempDir Path folder)
             throws ExecutionException, InterruptedException {
         try (KafkaBroker broker = KafkaBroker.startIn(folder.resolve("broker"))) {
             KafkaSettings settings = new KafkaSettings(BusAddress.plain(broker.bootstrapServers()), 2);

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/// Somebody deletes a topic, and then a primary dies.
+/// A topic is deleted, and then a primary fails.
 class LostTopicTest {
 
     private static final int PARTITIONS = 2;
@@ -82,7 +82,7 @@ class LostTopicTest {
                 .map(TopicListing::topicId);
     }
 
-    /// Answers whether there is another of that name.
+    /// Deletes `topic` and returns a check for whether it has been recreated.
     private static Callable<Boolean> delete(Topic topic, Admin admin) throws ExecutionException, InterruptedException {
         Uuid before = idOf(topic, admin).orElseThrow();
         admin.deleteTopics(List.of(topic.topicName())).all().get();
@@ -91,7 +91,7 @@ class LostTopicTest {
 
     @ParameterizedTest
     @EnumSource
-    void aFailoverHappensAllTheSameAndTheTopicIsMadeAnew(Topic topic) throws ExecutionException, InterruptedException {
+    void failsOverAndRecreatesTopic(Topic topic) throws ExecutionException, InterruptedException {
         List<ScriptedAgent> agents = threeNodes();
         try (Admin admin = Admin.create(settings.admin())) {
             Callable<Boolean> isMadeAnew = delete(topic, admin);
@@ -109,17 +109,17 @@ class LostTopicTest {
         }
     }
 
-    /// Who starts finds every view there, also of clusters in which nothing happens.
+    /// A service that starts later must find every view, including those of idle clusters.
     @ParameterizedTest
     @EnumSource(names = {"DECISIONS", "VIEWS"})
-    void viewsAreWrittenAgainWhenTheirTopicWasLost(Topic topic) throws ExecutionException, InterruptedException {
+    void rewritesViewsWhenTheirTopicIsLost(Topic topic) throws ExecutionException, InterruptedException {
         threeNodes();
         try (Admin admin = Admin.create(settings.admin())) {
             until(delete(topic, admin));
         }
         Map<String, Object> fromTheBeginning = settings.consumer();
         fromTheBeginning.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "earliest");
-        fromTheBeginning.put(ConsumerConfig.GROUP_ID_CONFIG, "whoever");
+        fromTheBeginning.put(ConsumerConfig.GROUP_ID_CONFIG, "view-reader");
         try (KafkaConsumer<String, byte[]> reader =
                 new KafkaConsumer<>(fromTheBeginning, new StringDeserializer(), new ByteArrayDeserializer())) {
             reader.subscribe(List.of(topic.topicName()));
@@ -134,7 +134,7 @@ class LostTopicTest {
     }
 
     @Test
-    void aRunningServiceRewritesItsViewsAndFailsOverAfterKafkaComesBackEmpty() {
+    void rewritesViewsAndFailsOverAfterKafkaReturnsEmpty() {
         List<ScriptedAgent> agents = threeNodes();
         FleetRun before = service.fleet().orElseThrow();
         bus.close();
@@ -154,9 +154,9 @@ class LostTopicTest {
         assertThat(service.awaitingRestore()).isZero();
     }
 
-    /// It was ready, and nobody decided.
+    /// A service that cannot make decisions must not report that it is ready.
     @Test
-    void whatStopsAllDecidingIsSaid() throws ExecutionException, InterruptedException {
+    void reportsPartitionCountMismatch() throws ExecutionException, InterruptedException {
         assertThat(service.busCondition().problems()).isEmpty();
         try (Admin admin = Admin.create(settings.admin())) {
             admin.createPartitions(Map.of(Topic.HEARTBEATS.topicName(), NewPartitions.increaseTo(PARTITIONS + 1)))
@@ -168,6 +168,6 @@ class LostTopicTest {
         until(() -> !service.busCondition().problems().isEmpty());
         assertThat(service.busCondition().stopsDecisions()).isTrue();
         assertThat(service.busCondition().problems().getFirst())
-                .contains("pgbaton.heartbeats has 3 partitions, not as many as the others");
+                .contains("pgbaton.heartbeats has 3 partitions, which differs from the other topics");
     }
 }

@@ -22,13 +22,13 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Instances in processes of their own, frozen and killed: they tell nobody, so the group has to find out (rule
-/// O3).
+/// Suspends and kills instances that run in separate processes. They do not leave the consumer group, so the group
+/// must detect the failure (rule O3).
 class OwnerProcessTest {
 
     private static final int PARTITIONS = 1;
 
-    /// One process, and where it writes what it owns.
+    /// A process and the file to which it prints its partitions.
     private record Instance(Process process, Path log) {
 
         static Instance start(String bootstrapServers, Path log) throws IOException {
@@ -63,7 +63,7 @@ class OwnerProcessTest {
     }
 
     @Test
-    void aFrozenOwnerIsReplacedAndWritesNothingWhenItWakesAndAKilledOneIsReplacedToo(@TempDir Path folder)
+    void replacesSuspendedAndKilledOwnersWithoutConflictingWrites(@TempDir Path folder)
             throws IOException {
         try (KafkaBroker broker = KafkaBroker.startIn(folder.resolve("broker"))) {
             List<Process> started = new ArrayList<>();
@@ -91,7 +91,7 @@ class OwnerProcessTest {
                 long version = bus.lastView().orElseThrow().view().version();
                 one.startAsStandby();
                 Signal.CONT.sendTo(owner.process().pid());
-                // it has to notice by itself, and to stand by from then on
+                // the resumed instance must detect that it lost the partition and stay passive
                 until(() -> !owner.owns() && other.owns());
                 until(() -> bus.isSteady(2, 2));
                 assertOneWinner(bus, version);
@@ -110,7 +110,7 @@ class OwnerProcessTest {
 
     /// The session is longer than the test waits, so only a rebalance can remove the dead member.
     @Test
-    void anOwnerLostWithTheGroupCoordinatorIsReplacedBeforeItsSessionExpires(@TempDir Path folder) throws IOException {
+    void replacesOwnerLostWithGroupCoordinatorBeforeSessionExpires(@TempDir Path folder) throws IOException {
         BrokerSettings single = BrokerSettings.single(folder.resolve("broker"), FreePort.next(), FreePort.next());
         Map<String, String> longSession = Map.of("group.min.session.timeout.ms", "600000");
         try (KafkaBroker broker =
@@ -134,7 +134,7 @@ class OwnerProcessTest {
         }
     }
 
-    /// Every view in the log stands on the one before it: no two writers.
+    /// Asserts that every view is based on the previous one, which rules out two writers.
     private static void assertOneWinner(BusProbe bus, long atLeast) {
         List<Decision.ViewChanged> changes = bus.decisions.stream()
                 .filter(Decision.ViewChanged.class::isInstance)

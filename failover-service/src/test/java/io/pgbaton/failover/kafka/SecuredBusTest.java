@@ -37,7 +37,7 @@ import org.apache.kafka.common.resource.ResourceType;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// With TLS, a login, and the rights that docs/kafka.md gives the failover service.
+/// Runs the service with TLS, SASL and the ACLs that docs/installation/kafka.md lists for it.
 class SecuredBusTest {
 
     private static final String DATED = "message.timestamp.type";
@@ -50,7 +50,7 @@ class SecuredBusTest {
             16 << 20);
 
     @Test
-    void aServiceWithALoginMakesTheTopicsAndDecides(@TempDir Path folder) throws Exception {
+    void authenticatedServiceCreatesTopicsAndMakesDecisions(@TempDir Path folder) throws Exception {
         try (SecuredKafka kafka = SecuredKafka.startIn(folder, USER)) {
             kafka.grant(USER, ResourceType.TOPIC, "pgbaton.*", READ, WRITE, CREATE, ALTER, DESCRIBE_CONFIGS);
             kafka.grant(USER, ResourceType.GROUP, "pgbaton-failover", READ);
@@ -104,7 +104,7 @@ class SecuredBusTest {
                     .singleElement()
                     .asString()
                     .endsWith("--topic pgbaton.heartbeats --add-config message.timestamp.type=LogAppendTime");
-            assertThat(service.isReady()).as("nothing stops for it").isTrue();
+            assertThat(service.isReady()).as("the finding does not affect readiness").isTrue();
 
             admin.incrementalAlterConfigs(Map.of(forbidden, dated("LogAppendTime")))
                     .all()

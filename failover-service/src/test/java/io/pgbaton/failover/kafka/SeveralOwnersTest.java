@@ -23,7 +23,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/// Two instances on one bus (rules O1 to O4).
+/// Two instances that share one Kafka cluster (rules O1 to O4).
 @RealKafka
 class SeveralOwnersTest {
 
@@ -66,7 +66,7 @@ class SeveralOwnersTest {
                 .orElseThrow();
     }
 
-    /// The owner of the cluster ends; the other one has to own everything.
+    /// Stops the cluster's owner, so that the other instance must take over all partitions.
     private void loseTheOwner() {
         FailoverThread lost = owner();
         services.remove(lost);
@@ -85,7 +85,7 @@ class SeveralOwnersTest {
     }
 
     @Test
-    void anElectionIsCompletedByAnotherInstance() {
+    void anotherInstanceCompletesElection() {
         List<ScriptedAgent> agents = bus.nodes(3);
         agents.get(1).silent = true;
         agents.get(2).silent = true;
@@ -98,7 +98,7 @@ class SeveralOwnersTest {
     }
 
     @Test
-    void aPromotionIsCompletedByAnotherInstance() {
+    void anotherInstanceCompletesPromotion() {
         List<ScriptedAgent> agents = bus.nodes(3);
         agents.get(1).lsn += 4096;
         agents.get(1).promotes = false;
@@ -110,7 +110,7 @@ class SeveralOwnersTest {
     }
 
     @Test
-    void aSwitchoverIsCompletedByAnotherInstanceAndAnsweredByIt() {
+    void anotherInstanceCompletesSwitchoverAndItsRequest() {
         List<ScriptedAgent> agents = bus.nodes(3);
         agents.get(0).stubborn = true;
         Request request = bus.wish(new Request.Switchover(new NodeId(3)));
@@ -127,7 +127,7 @@ class SeveralOwnersTest {
     }
 
     @Test
-    void everyInstanceAnswersForARequestWhicheverDecides() {
+    void everyInstanceReportsRequestStatus() {
         bus.nodes(3);
         Request request = bus.wish(new Request.Switchover(new NodeId(2)));
         bus.ask(request);
@@ -144,7 +144,7 @@ class SeveralOwnersTest {
     }
 
     @Test
-    void whoWasOwnerBeforeWritesNothingAnyMore() throws InterruptedException {
+    void formerOwnerCannotWrite() throws InterruptedException {
         bus.nodes(3);
         int partition = owner().ownership().deciding().getFirst();
         DeferredRecords backlog = backlog();
@@ -164,7 +164,7 @@ class SeveralOwnersTest {
     }
 
     @Test
-    void anOwnerThatIsFencedByAnAccidentTakesOverAnew() throws InterruptedException {
+    void accidentallyFencedOwnerTakesOverAgain() throws InterruptedException {
         List<ScriptedAgent> agents = bus.nodes(3);
         for (int partition : owner().ownership().deciding()) {
             PartitionWriter late = new PartitionWriter(settings, partition, backlog());

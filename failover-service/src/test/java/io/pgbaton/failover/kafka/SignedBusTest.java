@@ -40,7 +40,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// D3: who can write to the bus, and has no keys, moves nobody.
+/// Rule D3: a client that can write to Kafka but has no keys cannot affect a cluster.
 @RealKafka
 class SignedBusTest {
 
@@ -85,7 +85,7 @@ class SignedBusTest {
     }
 
     @Test
-    void whatNobodyHasSignedMovesNobody() {
+    void ignoresUnsignedRecords() {
         start();
         List<ScriptedAgent> agents = bus.nodes(3);
         ClusterView before = bus.lastView().orElseThrow().view();
@@ -104,7 +104,7 @@ class SignedBusTest {
         until(() -> bus.isSteady(2));
     }
 
-    /// Each kind that the review of the bus tried.
+    /// Returns an unsigned record of each kind that could affect a cluster.
     private Map<Topic, List<Object>> forged(ScriptedAgent primary, ClusterView view) {
         Heartbeat beat = primary.beat();
         Term next = new Term(view.term().value() + 1);
@@ -151,13 +151,13 @@ class SignedBusTest {
         try {
             var _ = stranger.send(record).get();
         } catch (Exception e) {
-            throw new AssertionError("the broker lets everybody write to " + topic, e);
+            throw new AssertionError("the broker should accept any client's writes to " + topic, e);
         }
     }
 
-    /// H6: what a dead primary has said keeps it alive for nobody, also for a service that comes later.
+    /// H6: replaying a dead primary's records does not keep it alive, even for a service that starts later.
     @Test
-    void whatWasSaidIsNotSaidAgain() {
+    void ignoresReplayedRecords() {
         start();
         List<ScriptedAgent> agents = bus.nodes(3);
         agents.get(0).silent = true;
@@ -193,9 +193,9 @@ class SignedBusTest {
         return found;
     }
 
-    /// A fleet that runs is given keys one cluster after the other.
+    /// A running fleet receives keys one cluster at a time.
     @Test
-    void aClusterWithoutKeysIsHeardWhereThatIsAllowed() {
+    void acceptsUnsignedClusterWhereAllowed() {
         service.close();
         BusProbe unsigned = new BusProbe(plain);
         settings = fleet.service("s2", "require, " + unsigned.cluster + "=warn");

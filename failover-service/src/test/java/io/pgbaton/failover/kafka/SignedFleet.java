@@ -17,7 +17,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 
-/// A fleet with an authority of its own: how each of its parts reaches a broker that asks nobody who he is.
+/// A fleet with its own CA. Provides each component's Kafka settings for a broker without authentication.
 final class SignedFleet {
 
     private static final String NAME = "test";

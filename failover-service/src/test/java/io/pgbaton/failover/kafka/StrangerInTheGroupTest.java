@@ -14,7 +14,8 @@ import java.util.List;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.junit.jupiter.api.Test;
 
-/// H6: whoever joins the owners' group gets partitions, and nobody decides for their clusters.
+/// H6: any client that joins the failover services' consumer group receives partitions, whose clusters then have no
+/// owner.
 @RealKafka
 class StrangerInTheGroupTest {
 
@@ -33,7 +34,7 @@ class StrangerInTheGroupTest {
     }
 
     @Test
-    void partitionsThatAStrangerGotAreToldOf() {
+    void reportsPartitionsAssignedToForeignMember() {
         FailoverThread first = newService();
         until(first::isReady);
         FailoverThread second = newService();
@@ -49,8 +50,8 @@ class StrangerInTheGroupTest {
                 });
                 assertThat(first.busCondition().problems())
                         .anySatisfy(line -> assertThat(line)
-                                .contains("nobody decides for the clusters in partitions [")
-                                .contains("which is no failover service"));
+                                .contains("No failover service owns partitions [")
+                                .contains("which is not a failover service"));
             }
             until(() -> first.isReady() && second.isReady());
             assertThat(first.busCondition().problems()).isEmpty();

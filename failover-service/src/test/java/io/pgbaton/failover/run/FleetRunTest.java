@@ -56,7 +56,7 @@ class FleetRunTest {
     private final ScriptedAgent second = new ScriptedAgent(ORDERS, 2);
     private MonotonicTime moment = new MonotonicTime(1_000_000_000L);
 
-    /// Stores whatever is written, and gives it back.
+    /// Stores every write and returns it on the next poll.
     private static final class Log implements Bus, Journal, MarkerSender, Meters {
         final List<Decision> decisions = new ArrayList<>();
         final Queue<Inbound> inbound = new ArrayDeque<>();
@@ -173,7 +173,7 @@ class FleetRunTest {
     }
 
     @Test
-    void aProofOfSilenceDoesNotOutliveAStandstill() {
+    void stallInvalidatesProofOfSilence() {
         registerBoth();
         run(Duration.ofSeconds(1), first, second);
         run(Duration.ofMillis(4500), second);
@@ -188,7 +188,7 @@ class FleetRunTest {
     }
 
     @Test
-    void aClusterThatMakesNoSenseDoesNotStopTheOthersOfItsPartition() {
+    void invalidClusterDoesNotBlockOthersInPartition() {
         read(view(BROKEN, new ClusterView.Reign(new Term(1), null, null, null)));
         registerBoth();
         run(Duration.ofSeconds(1), first, second);
@@ -202,7 +202,7 @@ class FleetRunTest {
     }
 
     @Test
-    void aRequestReadBeforeATakeoverIsTakenUpAfterIt() {
+    void requestReadBeforeTakeoverIsProcessedAfterIt() {
         Request request = new Request(
                 new RequestId("r1"),
                 ORDERS,
@@ -242,7 +242,7 @@ class FleetRunTest {
     }
 
     @Test
-    void theLatestExplanationsAreKeptNewestFirstAndEachOnce() {
+    void keepsLatestExplanationsNewestFirstWithoutDuplicates() {
         for (int number = 1; number <= 25; number++) {
             run.read(new Inbound.EventIn(explaining(number)), moment);
             run.read(new Inbound.EventIn(explaining(number)), moment);

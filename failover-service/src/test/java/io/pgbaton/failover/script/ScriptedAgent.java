@@ -26,12 +26,12 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// One agent and its server, as the protocol wants them. Its fields are the script: a test sets what happens to it.
+/// Simulates one agent and its server according to the protocol. A test scripts faults by setting the fields.
 public final class ScriptedAgent {
 
     public static final SystemId SYSTEM = new SystemId("7400000000000000001");
 
-    /// Whom a primary shows as attached, unless a test says otherwise.
+    /// The standbys that a primary reports as attached by default.
     private static final List<String> EVERYBODY =
             List.of("n1:streaming", "n2:streaming", "n3:streaming", "n4:streaming", "n5:streaming");
 
@@ -46,37 +46,37 @@ public final class ScriptedAgent {
     public long lsn = 0x3000000;
     public long timeline = 1;
 
-    /// What its `failover_validation_command` says against it.
+    /// The rejection message of its `failover_validation_command`, if any.
     public @Nullable String refuses;
     public Term term = Term.NONE;
     public Term promised = Term.NONE;
     public Term fenced = Term.NONE;
-    /// No heartbeat, no answer.
+    /// Sends no heartbeats or responses.
     public boolean silent;
-    /// Its server runs, but nothing it is told is carried out.
+    /// The server runs, but the agent executes no commands.
     public boolean stubborn;
-    /// What it says of its server beyond the heartbeat.
+    /// The switchover readiness that it reports in addition to heartbeats.
     public @Nullable Readiness readiness;
-    /// It drives a PgBouncer, which holds its clients when a switchover asks for that; or cannot.
+    /// Whether it manages a PgBouncer, which pauses for a switchover unless `poolerStuck` is set.
     public boolean pooler;
     public boolean poolerStuck;
     private @Nullable RequestId held;
-    /// Whether it does what a promotion asks.
+    /// Whether it executes promote commands.
     public boolean promotes = true;
-    /// Still receives from the primary, so answers "alive" (rule F3).
+    /// Still receives from the primary, so it responds with "alive" (rule F3).
     public boolean hearsPrimary;
 
-    /// Reads and writes nothing on the bus; once it is back it reads on where it had stopped.
+    /// Disconnected from Kafka. After reconnecting, it continues reading at its previous position.
     public boolean cut;
-    /// Reaches no other agent.
+    /// Cannot reach any other agent.
     public boolean apart;
 
-    /// Its agent has just been started again, and has not asked the server how far it is.
+    /// The agent has just restarted and has not queried the server's WAL position yet.
     public boolean unasked;
 
     public String boot = "boot-1";
     private @Nullable MonotonicTime askedSince;
-    /// How much of the decision log it has read.
+    /// The number of decision log records that it has read.
     int readTo;
 
     private final ScriptedLease lease = new ScriptedLease();
@@ -87,7 +87,7 @@ public final class ScriptedAgent {
     private long nonces;
     private ClusterView view;
     private MonotonicTime now = new MonotonicTime(0);
-    /// Until when what it granted the primary binds it (rule F3).
+    /// The expiry of its last grant to the primary (rule F3).
     private MonotonicTime granted = new MonotonicTime(0);
     private Decision.@Nullable Freeze asked;
     private Decision.@Nullable Claim claim;
@@ -116,7 +116,7 @@ public final class ScriptedAgent {
         return this;
     }
 
-    /// Says which installation of an agent it is, at this start of it and on that host (rule D2).
+    /// Sets the agent's installation ID, start count and host (rule D2).
     public ScriptedAgent installed(String installation, long start, String host) {
         boot = new Boot(installation, start, host).written();
         profile = new NodeProfile(
@@ -171,7 +171,7 @@ public final class ScriptedAgent {
                         unansweredMillis()));
     }
 
-    /// Its server stands still from now on, and does not count as hung yet.
+    /// Makes the server stop responding. It is not declared hung yet.
     public void loseAnswers() {
         askedSince = now;
     }
@@ -180,7 +180,7 @@ public final class ScriptedAgent {
         return askedSince == null ? null : now.since(askedSince).toMillis();
     }
 
-    /// The decision log is a new one.
+    /// Simulates a recreated decision log.
     public void readFromStart() {
         readTo = 0;
     }
@@ -189,14 +189,14 @@ public final class ScriptedAgent {
         return state == ServerState.RUNNING && role == Role.PRIMARY;
     }
 
-    /// It has been primary since the first term.
+    /// Makes this node the primary of term 1.
     public void promotedBefore() {
         role = Role.PRIMARY;
         term = new Term(1);
         promised = term;
     }
 
-    /// Its postmaster died; the agent saw it, killed what was left and gave the lease back (rule L4).
+    /// Simulates a postmaster crash: the agent kills the remaining processes and releases the lease (rule L4).
     public void crash() {
         state = ServerState.CRASHED;
         fence();
@@ -209,8 +209,8 @@ public final class ScriptedAgent {
         lease.end();
     }
 
-    /// Time has come to `moment`: a lease that has run out fences its primary (rule L3), and one whose bus route
-    /// alone has run out claims it again (rule L1c).
+    /// Advances the clock to `moment`. An expired lease fences the primary (rule L3). If only the Kafka route has
+    /// expired, the agent claims the lease again (rule L1c).
     void tick(MonotonicTime moment, boolean busThere) {
         now = moment;
         if (!isPrimary() || !lease.began()) {
@@ -228,7 +228,7 @@ public final class ScriptedAgent {
         lease.acknowledged(now);
     }
 
-    /// Asks all whom its view calls electable, and needs the grants of all (rule L2).
+    /// Requests grants from all electable members of its view, and needs all of them (rule L2).
     void askPeers(World world) {
         List<ScriptedAgent> asked = view.members().stream()
                 .filter(member -> member.electable() && !member.node().equals(node))
@@ -256,7 +256,7 @@ public final class ScriptedAgent {
         primaryPosition = new PrimaryPosition(primary.term, new Timeline(primary.timeline), new Lsn(primary.lsn));
     }
 
-    /// What it wants written into the decision log.
+    /// Returns the claim to write to the decision log, if one is pending.
     public Optional<Decision.Claim> claims() {
         boolean send = unsentClaim && !isUnheard();
         unsentClaim = false;
@@ -269,7 +269,7 @@ public final class ScriptedAgent {
         unsentClaim = true;
     }
 
-    /// Its own claim came back: everything before it has been read.
+    /// Handles the agent's own claim, which proves that it has read every earlier record.
     private void claimed(Decision.Claim own) {
         claim = null;
         boolean good = view.isPrimary(node)
@@ -296,13 +296,13 @@ public final class ScriptedAgent {
         promised = under;
     }
 
-    /// At rest a data directory is a standby's (rule L5).
+    /// A stopped server always starts as a standby (rule L5).
     public void startAsStandby() {
         state = ServerState.RUNNING;
         role = Role.STANDBY;
     }
 
-    /// Another installation is in force for its node: it does nothing (rule D2).
+    /// Whether another installation is registered for this node, in which case the agent does nothing (rule D2).
     private boolean isSecond() {
         return !view.admits(node, boot);
     }
@@ -322,7 +322,7 @@ public final class ScriptedAgent {
             }
             return List.of();
         }
-        // a silent one still reads the log, and knows the view when it is back
+        // a silent agent still reads the decision log, so it has the current view when it returns
         return decision.basedOn() == view.version() && !stubborn && !isUnheard() ? carryOut(decision) : List.of();
     }
 
@@ -367,12 +367,12 @@ public final class ScriptedAgent {
 
     private Optional<Report> answer(Decision.Freeze freeze) {
         if (isSecond()) {
-            // it reads that it is asked, and answers when it is in force
+            // remember the request, and respond once this installation is registered
             asked = freeze;
             return Optional.empty();
         }
         if (view.isPrimary(node) && term.equals(Term.NONE)) {
-            // L4: what its node led under is over, as it sees
+            // rule L4: the agent can see that its node is not serving that term
             fenced = Term.highest(fenced, view.term());
         }
         if (isPrimary() || state != ServerState.RUNNING || promised.isAbove(freeze.term())) {
@@ -392,7 +392,7 @@ public final class ScriptedAgent {
         return Optional.of(answer.withPrimaryPosition(primaryPosition));
     }
 
-    /// Promises by itself as soon as nothing binds it any more, if the election is still open (rule F3).
+    /// Promises as soon as no grant binds the agent, if the election is still open (rule F3).
     Optional<Report> answerLate() {
         Decision.Freeze open = asked;
         if (open == null

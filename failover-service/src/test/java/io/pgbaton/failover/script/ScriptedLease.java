@@ -3,25 +3,25 @@ package io.pgbaton.failover.script;
 import io.pgbaton.failover.evidence.MonotonicTime;
 import org.jspecify.annotations.Nullable;
 
-/// The lease of a scripted primary: two routes with a deadline each, and none prolongs the other (rules L1, L1c, L2).
+/// The lease of a scripted primary. It has two routes with independent deadlines (rules L1, L1c, L2).
 final class ScriptedLease {
 
     private @Nullable MonotonicTime bus;
     private @Nullable MonotonicTime peer;
 
-    /// A good claim begins the bus route, or begins it again.
+    /// A valid claim starts or restarts the Kafka route.
     void claimed(MonotonicTime sent) {
         bus = sent.plus(World.RULES.lease());
     }
 
-    /// An acknowledgement after the lapse renews nothing.
+    /// An acknowledgment after expiry does not renew the lease.
     void acknowledged(MonotonicTime now) {
         if (hasBus(now)) {
             bus = now.plus(World.RULES.lease());
         }
     }
 
-    /// The peers prolong a lease and never begin one.
+    /// Peers can extend a lease but never start one.
     void granted(MonotonicTime now) {
         if (isHeld(now)) {
             peer = now.plus(World.RULES.lease());
@@ -36,7 +36,7 @@ final class ScriptedLease {
         return hasBus(now) || (peer != null && now.compareTo(peer) <= 0);
     }
 
-    /// Whether one was begun and not ended: a server made writable by hand has none to lose.
+    /// Whether a lease was started and not ended. A server that was promoted manually has none.
     boolean began() {
         return bus != null || peer != null;
     }

@@ -28,7 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 
-/// One cluster, its agents and the deciding core, without a bus: time passes only when a test lets it.
+/// Simulates one cluster, its agents and the decision logic without Kafka. Time advances only when a test runs it.
 public final class World {
 
     public static final FailoverRules RULES = new FailoverRules(
@@ -41,18 +41,18 @@ public final class World {
 
     private static final Duration STEP = Duration.ofMillis(50);
     private static final int BEAT_EVERY = 10;
-    /// How old a heartbeat may be that a service reads at its start.
+    /// The maximum age of the heartbeats that a service reads at startup.
     private static final Duration READ_BACK = Duration.ofSeconds(20);
 
     public final ClusterId cluster = new ClusterId("orders");
     public final Map<Integer, ScriptedAgent> agents = new LinkedHashMap<>();
     public final List<Decision> log = new ArrayList<>();
     public final List<ClusterEvent> events = new ArrayList<>();
-    /// Whether the bus takes and returns markers.
+    /// Whether Kafka delivers markers.
     public boolean markersPass = true;
-    /// Nothing is read and nothing can be written: the bus is away.
+    /// Simulates a Kafka outage: nothing can be read or written.
     public boolean blind;
-    /// Looks at everything after every step.
+    /// Runs after every step, to check invariants.
     public Runnable afterStep = () -> {};
 
     private final Map<NodeId, Said> said = new LinkedHashMap<>();
@@ -92,7 +92,7 @@ public final class World {
         return ofNodes(count, conduct, RULES.lease());
     }
 
-    /// `lease` is the service's: the agents keep theirs, which is no longer.
+    /// `lease` applies to the service only. The agents keep the default lease, which is not longer.
     public static World ofNodes(int count, FailoverRules.Conduct conduct, Duration lease) {
         World world = new World(new FailoverRules(lease, RULES.drift(), RULES.timeouts(), RULES.maximumLag(), conduct));
         for (int node = 1; node <= count; node++) {
@@ -157,7 +157,7 @@ public final class World {
         afterStep.run();
     }
 
-    /// A step of time for the agents. `heard`: this service reads what they say.
+    /// Advances the agents by one step. `serviceReading` is whether the service reads their reports.
     private void pass(boolean busThere, boolean heard) {
         moment = moment.plus(STEP);
         instant = instant.plus(STEP);
@@ -190,7 +190,7 @@ public final class World {
         });
     }
 
-    /// What nobody reads now is read late, and counts then.
+    /// Delivers a report unless the service is stalled.
     private void hear(Report report, boolean heard) {
         if (heard) {
             read(report);
@@ -234,7 +234,7 @@ public final class World {
         }
     }
 
-    /// What stands in the log is read by everybody, also when another service wrote it.
+    /// Appends to the decision log and delivers the record to all readers, whichever instance wrote it.
     public void append(Decision decision) {
         log.add(decision);
         read(new FailoverEvent.DecisionRead(decision));
@@ -242,7 +242,7 @@ public final class World {
         claims();
     }
 
-    /// The service stands still, and nobody else does. After a lease it takes over anew.
+    /// Stalls the service while the agents keep running. After a stall of a lease or more, it reloads its state.
     public void pause(Duration time) {
         for (long left = time.toMillis(); left > 0; left -= STEP.toMillis()) {
             pass(true, false);
@@ -255,7 +255,7 @@ public final class World {
         }
     }
 
-    /// kill -9 of the service: what it knew is gone, the log is not.
+    /// Simulates `kill -9` of the service: its memory is lost, and the decision log remains.
     public void restartService() {
         state = ClusterState.unknown(cluster, moment);
         log.forEach(decision -> read(new FailoverEvent.DecisionRead(decision)));

@@ -1,4 +1,4 @@
-/// Agents that play their part by a script: they say on the bus what real agents would say, without a server.
+/// Scripted agents that produce the records of real agents without a PostgreSQL server.
 @NullMarked
 package io.pgbaton.failover.script;
 

@@ -26,7 +26,7 @@ class TopicAuditTest {
 
     @ParameterizedTest
     @EnumSource
-    void newTopicsWithThreeReplicasAreSafeAlsoWithUnlimitedRetention(Topic topic) {
+    void newTopicsWithThreeReplicasAreSafeEvenWithUnlimitedRetention(Topic topic) {
         assertThat(audit(topic, 3, Map.of())).isEmpty();
         assertThat(audit(topic, 3, Map.of("retention.ms", "-1"))).isEmpty();
     }
@@ -43,7 +43,7 @@ class TopicAuditTest {
         "DECISIONS, 3, cleanup.policy, compact, cleanup.policy is compact",
         "VIEWS, 3, cleanup.policy, delete, cleanup.policy is delete"
     })
-    void anUnsafeSettingIsReported(Topic topic, int replicas, String name, String value, String finding) {
+    void reportsUnsafeSetting(Topic topic, int replicas, String name, String value, String finding) {
         assertThat(audit(topic, replicas, Map.of(name, value)))
                 .singleElement()
                 .asString()

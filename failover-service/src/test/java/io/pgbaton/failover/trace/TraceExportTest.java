@@ -27,7 +27,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/// A change of the primary as an OpenTelemetry collector gets it.
+/// Tests the traces of failovers and switchovers as an OpenTelemetry collector receives them.
 class TraceExportTest {
 
     private final List<JsonNode> received = new CopyOnWriteArrayList<>();
@@ -77,7 +77,7 @@ class TraceExportTest {
     }
 
     @Test
-    void aFailoverIsOneTraceWithItsPhasesInOrder() {
+    void exportsFailoverAsOneTraceWithOrderedPhases() {
         world.get(1).crash();
         assertThat(world.runUntil(() -> world.isSteady(2), Duration.ofSeconds(5)))
                 .isTrue();
@@ -104,7 +104,7 @@ class TraceExportTest {
     }
 
     @Test
-    void whoSeesTheViewOrAnEventOfAChangeKnowsItsTrace() {
+    void viewAndEventsCarryTraceOfChange() {
         Optional<Traceparent> before = trace(world.view());
         world.get(1).crash();
         world.runUntil(() -> world.isSteady(2), Duration.ofSeconds(5));
@@ -134,7 +134,7 @@ class TraceExportTest {
     }
 
     @Test
-    void aCollectorThatIsBusyIsAskedAgain() {
+    void retriesWhenCollectorIsBusy() {
         refusing.set(1);
         world.ask(new Request.Switchover(null));
         world.run(Duration.ofSeconds(5));
@@ -145,9 +145,9 @@ class TraceExportTest {
     }
 
     @Test
-    void whatIsNoAddressIsSaid() {
+    void rejectsInvalidAddress() {
         assertThatThrownBy(() -> TraceExport.Collector.of("collector:4317", Map.of()))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("write http://HOST:4318");
+                .hasMessageContaining("use http://HOST:4318");
     }
 }

@@ -16,14 +16,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/// What the rehearsal is for: the first failover in earnest finds every class loaded.
+/// After the warm-up, the first real failover must not need to load any class.
 class DecisionWarmUpTest {
 
     private static final Pattern OWN = Pattern.compile(
             "\\] (io\\.pgbaton\\.(?:contracts|failover\\.(?:decide|elect|evidence|run))\\.[\\w.$]+) source:");
 
     @Test
-    void everySceneComesToItsEnd() {
+    void completesEveryScenario() {
         List<String> told = new ArrayList<>();
         Meters meters = new Meters() {
             @Override
@@ -47,7 +47,7 @@ class DecisionWarmUpTest {
     }
 
     @Test
-    void theFirstFailoverAfterItLoadsNoClassOfOurs() throws IOException, InterruptedException {
+    void firstFailoverAfterWarmUpLoadsNoProjectClass() throws IOException, InterruptedException {
         Process java = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-Xlog:class+load:stdout",

@@ -4,11 +4,11 @@ import io.pgbaton.failover.run.Meters;
 import io.pgbaton.failover.script.World;
 import java.time.Duration;
 
-/// A process that has rehearsed, and then loses a primary in earnest.
+/// A process that warms up and then runs one failover.
 final class FirstFailover {
 
-    static final String BEGINS = "the first failover begins";
-    static final String OVER = "the first failover is over";
+    static final String BEGINS = "first failover started";
+    static final String OVER = "first failover finished";
 
     private FirstFailover() {}
 

@@ -1,5 +1,3 @@
-/// Failovers of a cluster that does not exist, played in memory: what only a failover does is loaded, resolved and
-/// compiled when it comes.
 @NullMarked
 package io.pgbaton.failover.warmup;
 

@@ -1,4 +1,4 @@
-/// Why a decision fell as it did, written down for people; no decision depends on it.
+/// Builds explanations of decisions for operators. No decision depends on them.
 @NullMarked
 package io.pgbaton.failover.decide.explain;
 

@@ -35,7 +35,7 @@ public record LeaseTermsUpdate(Situation situation) {
     }
 
     /// Heartbeats do not survive a restart of this service. Without this record, a restarted service would have to
-    /// assume that a lost primary still used any membership of its whole reign.
+    /// assume that a lost primary still used any membership since its promotion.
     private long acknowledged(ClusterPolicy.Lease current) {
         boolean changed = situation.state().leaseHistory().versions().stream()
                 .anyMatch(version -> version.version() > current.acknowledged());

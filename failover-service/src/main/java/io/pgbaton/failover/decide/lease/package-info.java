@@ -1,4 +1,4 @@
-/// The terms on which a primary extends its lease without Kafka, and the proof that such an extension has ended.
+/// The terms on which a primary extends its lease without Kafka.
 @NullMarked
 package io.pgbaton.failover.decide.lease;
 

@@ -1,4 +1,4 @@
-/// One file for each phase of a cluster (`While...`): what is decided while it lasts.
+/// The decisions of each cluster phase, one `While...` class per phase.
 @NullMarked
 package io.pgbaton.failover.decide.phase;
 

@@ -1,5 +1,4 @@
-/// What a decision consists of, while it is being written and when it is done: a view, commands, events, and what
-/// to remember.
+/// The result of a decision: a view, commands, events and state updates.
 @NullMarked
 package io.pgbaton.failover.decide.result;
 

@@ -44,15 +44,15 @@ class CandidateRankingTest {
     }
 
     @Test
-    void theFurthestIsChosenAndTheOthersLearnWhyNot() {
+    void choosesMostAdvancedAndExplainsTheOthers() {
         RankingResult ranking = RANKING.rank(List.of(candidate(3, "0/4000"), candidate(2, "0/5000")));
         assertThat(chosen(ranking)).isEqualTo("n2");
         assertThat(ranking.reason()).isEqualTo(Reason.FURTHEST_LSN);
-        assertThat(ranking.account()).isEqualTo("n2 0/5000 chosen; n3 0/4000 behind by 4096 bytes");
+        assertThat(ranking.account()).isEqualTo("n2 0/5000 chosen; n3 0/4000 is behind by 4096 bytes");
     }
 
     @Test
-    void aNewerTimelineBeatsAFurtherPosition() {
+    void prefersNewerTimelineToHigherLsn() {
         NodeProfile.Election usual = new NodeProfile.Election(100, "here", true);
         RankingResult ranking = RANKING.rank(List.of(on(1, 2, "0/6000", usual), on(2, 3, "0/5000", usual)));
         assertThat(chosen(ranking)).isEqualTo("n3");
@@ -60,7 +60,7 @@ class CandidateRankingTest {
     }
 
     @Test
-    void amongEqualsPriorityThenLocationThenTheLowestIdDecide() {
+    void breaksTiesByPriorityThenLocationThenLowestId() {
         Candidate low = candidate(2, "0/5000", new NodeProfile.Election(50, "here", true));
         Candidate away = candidate(3, "0/5000", new NodeProfile.Election(100, "there", true));
         Candidate five = candidate(5, "0/5000");
@@ -77,7 +77,7 @@ class CandidateRankingTest {
     }
 
     @Test
-    void ofThoseWithTheSameLogWhoseReplayIsBlockedComesLast() {
+    void ranksBlockedReplayLastAtEqualLsn() {
         Candidate blocked = replaying(2, "0/5000", "0/1000", "a query needs rows that it removes");
         Candidate healthy = replaying(3, "0/5000", "0/5000", null);
 
@@ -85,12 +85,12 @@ class CandidateRankingTest {
 
         assertThat(chosen(ranking)).isEqualTo("n3");
         assertThat(ranking.account())
-                .isEqualTo("n3 0/5000 chosen; n2 0/5000 would take longer: it has 16384 bytes to replay, and a query"
+                .isEqualTo("n3 0/5000 chosen; n2 0/5000 would take longer to promote: it has 16384 bytes to replay, and a query"
                         + " needs rows that it removes");
     }
 
     @Test
-    void whoHasMuchToReplayComesAfterWhoHasLittle() {
+    void prefersSmallerReplayBacklog() {
         Candidate much = replaying(2, "1/0", "0/A0000000", null);
         Candidate little = replaying(3, "1/0", "0/FFFFF000", null);
 
@@ -98,7 +98,7 @@ class CandidateRankingTest {
     }
 
     @Test
-    void whoHoldsMoreIsChosenAlsoWhenItsReplayIsBlockedAndItIsSaid() {
+    void choosesMostAdvancedDespiteBlockedReplayAndReportsIt() {
         Candidate blocked = replaying(2, "0/5000", "0/1000", "it is paused");
         Candidate behind = candidate(3, "0/4000");
 
@@ -106,12 +106,11 @@ class CandidateRankingTest {
 
         assertThat(chosen(ranking)).isEqualTo("n2");
         assertThat(ranking.weighed().getFirst().why())
-                .isEqualTo("it holds the most write-ahead log: it has 16384 bytes to replay, and it is paused");
+                .isEqualTo("the node has the most advanced WAL position: it has 16384 bytes to replay, and it is paused");
     }
 
-    /// It holds nothing back: there is nothing left to replay.
     @Test
-    void aPauseWithNothingLeftToReplayCostsNothing() {
+    void ignoresPausedReplayWithoutBacklog() {
         Candidate paused = replaying(2, "0/5000", "0/5000", "it is paused");
 
         assertThat(chosen(RANKING.rank(List.of(candidate(3, "0/5000"), paused))))
@@ -119,7 +118,7 @@ class CandidateRankingTest {
     }
 
     @Test
-    void priorityZeroIsNeverChosen() {
+    void neverChoosesPriorityZero() {
         RankingResult ranking =
                 RANKING.rank(List.of(candidate(2, "0/6000", new NodeProfile.Election(0, "here", true))));
         assertThat(chosen(ranking)).isEqualTo("nobody");
@@ -128,7 +127,7 @@ class CandidateRankingTest {
     }
 
     @Test
-    void manualNodesAreChosenByAnOperatorOnly() {
+    void choosesManualNodesOnlyForOperator() {
         List<Candidate> manual = List.of(candidate(2, "0/6000", new NodeProfile.Election(100, "here", false)));
         assertThat(RANKING.rank(manual).reason()).isEqualTo(Reason.FAILOVER_MANUAL);
         CandidateRanking told =
@@ -144,7 +143,7 @@ class CandidateRankingTest {
     }
 
     @Test
-    void theNamedStandbyIsTakenUnlessAnotherHoldsMore() {
+    void choosesRequestedStandbyUnlessAnotherHasMoreWal() {
         CandidateRanking told =
                 new CandidateRanking(0x2000, Optional.empty(), "here", new ElectionInitiator.ByOperator(new NodeId(3)));
         assertThat(chosen(told.rank(List.of(candidate(2, "0/5000"), candidate(3, "0/5000")))))

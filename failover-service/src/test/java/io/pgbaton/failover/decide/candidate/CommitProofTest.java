@@ -29,7 +29,7 @@ class CommitProofTest {
     private static final Duration LONG = Duration.ofSeconds(20);
 
     @Test
-    void oneOfTwoMayBeMissingWhenCommitsWaitedForBoth() {
+    void oneOfTwoStandbysSufficesWhenCommitsWaitedForBoth() {
         World world = commitsWaitFor(2);
         world.get(3).silent = true;
         world.get(1).crash();
@@ -37,7 +37,7 @@ class CommitProofTest {
     }
 
     @Test
-    void nobodyIsChosenWhileTheOneThatConfirmedMayBeMissing() {
+    void choosesNoCandidateWhileAcknowledgingStandbyMayBeMissing() {
         World world = commitsWaitFor(1);
         world.get(3).silent = true;
         world.get(1).crash();
@@ -45,14 +45,14 @@ class CommitProofTest {
         assertThat(world.phase()).isInstanceOf(Phase.Freezing.class);
         assertThat(world.last(EventKind.FAILOVER_REFUSED).outcome().data())
                 .containsEntry("reason", Reason.SYNCHRONOUS_QUORUM_MISSING.name());
-        assertThat(world.last(EventKind.FAILOVER_REFUSED).outcome().details()).contains("missing: n3");
+        assertThat(world.last(EventKind.FAILOVER_REFUSED).outcome().details()).contains("no response from: n3");
 
         world.get(3).silent = false;
         assertThat(world.runUntil(() -> world.isSteady(2), LONG)).isTrue();
     }
 
     @Test
-    void aNodeThatConfirmsNothingIsNotChosenWhateverItHolds() {
+    void doesNotChooseAsynchronousStandbyDespiteHigherLsn() {
         World world = commitsWaitFor(1);
         world.agent(4).upstream = new NodeId(1);
         assertThat(world.runUntil(() -> world.view().members().size() == 4, LONG))
@@ -64,7 +64,7 @@ class CommitProofTest {
     }
 
     @Test
-    void theFurthestOfThemIsNotPassedOverWhenItMayNotBeChosen() {
+    void doesNotSkipMostAdvancedStandbyWhenItIsIneligible() {
         World world = commitsWaitFor(1);
         world.get(2).election(100, "default", false);
         world.run(Duration.ofSeconds(2));
@@ -78,7 +78,7 @@ class CommitProofTest {
     }
 
     @Test
-    void everySetThatMayBeInForceIsProven() {
+    void requiresProofForEveryPossiblyActiveSet() {
         CommitProof both = new CommitProof(List.of(any(1, 2, 3), any(1, 2)), List.of(candidate(2, 10)));
         assertThat(both.isMissing()).isTrue();
         assertThat(both.missing()).containsExactly(new NodeId(3));
@@ -91,14 +91,14 @@ class CommitProofTest {
     }
 
     @Test
-    void whereNothingWasAcknowledgedByStandbysAnybodyMayBeChosen() {
+    void excludesNoCandidateWithoutSynchronousSet() {
         CommitProof none = new CommitProof(List.of(), List.of(candidate(2, 10), candidate(3, 99)));
         assertThat(none.isMissing()).isFalse();
         assertThat(none.barred()).isEmpty();
     }
 
     @Test
-    void theOldPrimaryHasEverything() {
+    void oldPrimaryHasAllCommits() {
         World world = commitsWaitFor(1);
         world.get(3).silent = true;
         world.get(1).crash();
@@ -108,12 +108,14 @@ class CommitProofTest {
     }
 
     @Test
-    void aPersonIsToldWhomToBringBackAndTheClusterGoesOnWhenTheyAre() {
+    void haltNamesMissingNodesAndEndsWhenOneReturns() {
         World world = halted();
         assertThat(world.last(EventKind.FAILOVER_HALTED).outcome().data().get("advice"))
                 .contains("n3")
                 .contains("n1")
                 .contains("accept-loss");
+        assertThat(world.last(EventKind.FAILOVER_HALTED).outcome().details())
+                .contains("docs/troubleshooting/cluster-halted.md");
         world.run(LONG);
         assertThat(world.phase()).isInstanceOf(Phase.Halted.class);
 
@@ -122,21 +124,21 @@ class CommitProofTest {
     }
 
     @Test
-    void aHaltedClusterGoesOnWithTheOldPrimary() {
+    void haltedClusterResumesWithOldPrimary() {
         World world = halted();
         world.get(1).startAsStandby();
         assertThat(world.runUntil(() -> world.isSteady(1), LONG)).isTrue();
     }
 
     @Test
-    void aPersonMayAcceptTheLoss() {
+    void operatorMayAcceptLoss() {
         World world = halted();
         world.ask(new Request.AcceptLoss(null));
         assertThat(world.runUntil(() -> world.isSteady(2), LONG)).isTrue();
     }
 
     @Test
-    void whatAnEarlierPrimaryAcknowledgedCountsUntilTheNewOneHasHandedItOn() {
+    void protectsEarlierCommitsUntilNewPrimaryHasReplicatedThem() {
         World world = commitsWaitFor(1);
         world.get(2).lsn += 100;
         world.get(2).promotes = false;
@@ -153,7 +155,7 @@ class CommitProofTest {
     }
 
     @Test
-    void whatWasConfirmedCountsWhileTheSamePrimaryIsPromotedAgain() {
+    void protectsCommitsWhileSamePrimaryIsPromotedAgain() {
         World world = commitsWaitFor(1);
         world.get(3).silent = true;
         world.get(1).promotes = false;
@@ -171,7 +173,7 @@ class CommitProofTest {
     }
 
     @Test
-    void whatWasConfirmedCountsWhileTheNewPrimaryHasNobodyToConfirmIt() {
+    void protectsCommitsWhileNewPrimaryHasNoSynchronousStandby() {
         World world = deposed();
         world.get(3).upstream = new NodeId(2);
         assertThat(world.runUntil(() -> isElectable(world, 3), LONG)).isTrue();
@@ -184,7 +186,7 @@ class CommitProofTest {
     }
 
     @Test
-    void whatWasConfirmedIsProtectedByTheNextSetOnceThatIsInForce() {
+    void nextSynchronousSetProtectsCommitsOnceActive() {
         World world = deposed();
         world.get(3).upstream = new NodeId(2);
         assertThat(world.runUntil(() -> world.view().policy().commitsWaitFor().equals(Optional.of(any(1, 3))), LONG))
@@ -194,7 +196,8 @@ class CommitProofTest {
         assertThat(world.runUntil(() -> world.isSteady(3), LONG)).isTrue();
     }
 
-    /// Node 2 alone confirmed, and is primary now, with nobody to wait for; node 3 is back and does not stream yet.
+    /// Node 2 was the only synchronous standby and is now a primary without one. Node 3 is back but not streaming
+    /// yet.
     private static World deposed() {
         World world = commitsWaitFor(1);
         world.get(3).silent = true;
@@ -224,7 +227,7 @@ class CommitProofTest {
         return world;
     }
 
-    /// For so many of nodes 2 and 3.
+    /// Returns a cluster whose commits wait for `required` of nodes 2 and 3.
     private static World commitsWaitFor(int required) {
         World world = SynchronousSetTest.world(3, SynchronousRules.Mode.ON, required);
         assertThat(world.view().policy().commitsWaitFor()).contains(any(required, 2, 3));

@@ -13,7 +13,7 @@ import io.pgbaton.failover.script.World;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/// Node 3 is to stream from node 2, which streams from the primary, node 1.
+/// Node 3 is configured to stream from node 2, which streams from the primary, node 1.
 class CascadeTest {
 
     private static final NodeId N1 = new NodeId(1);
@@ -35,7 +35,7 @@ class CascadeTest {
                 profile.name(), profile.kind(), profile.election(), profile.address(), profile.software(), upstream);
     }
 
-    /// Long enough for a standby that came back to count, and for the agents to be told.
+    /// Runs until a returned standby is considered stable and the agents have received their commands.
     private static void settle(World world) {
         world.run(Duration.ofSeconds(45));
     }
@@ -45,7 +45,7 @@ class CascadeTest {
     }
 
     @Test
-    void aStandbyStreamsFromTheUpstreamItsConfigurationNames() {
+    void streamsFromConfiguredUpstream() {
         assertThat(third().upstream()).isEqualTo(N2);
         assertThat(world.get(3).upstream).isEqualTo(N2);
         assertThat(world.logged(Decision.ViewChanged.class))
@@ -53,7 +53,7 @@ class CascadeTest {
     }
 
     @Test
-    void itIsNoCandidateWhileAnotherStandbyFeedsIt() {
+    void cascadedStandbyIsNotElectable() {
         assertThat(third().electable()).isFalse();
         world.get(3).lsn += 16;
         world.get(1).crash();
@@ -63,7 +63,7 @@ class CascadeTest {
     }
 
     @Test
-    void itStaysWithAnUpstreamThatHasOnlyLostAPrimaryThatHangs() {
+    void keepsUpstreamThatIsDetachedFromHungPrimary() {
         world.get(1).loseAnswers();
         world.get(2).stubborn = true;
         world.get(2).upstream = null;
@@ -74,7 +74,7 @@ class CascadeTest {
     }
 
     @Test
-    void itGoesToThePrimaryWhenItsUpstreamDiesAndBackWhenThatIsBackForGood() {
+    void followsPrimaryUntilFailedUpstreamIsStableAgain() {
         world.get(2).stubborn = true;
         world.get(2).state = ServerState.CRASHED;
         world.run(Duration.ofSeconds(15));
@@ -94,7 +94,7 @@ class CascadeTest {
     }
 
     @Test
-    void afterAFailoverToItsUpstreamItStreamsFromThatAsThePrimary() {
+    void becomesElectableWhenItsUpstreamIsPromoted() {
         world.get(4).election(0, "default", true);
         world.run(Duration.ofSeconds(2));
         world.get(1).crash();
@@ -107,7 +107,7 @@ class CascadeTest {
     }
 
     @Test
-    void standbysThatNameEachOtherBothStreamFromThePrimary() {
+    void breaksCycleOfConfiguredUpstreams() {
         behind(world.get(2), N3);
         settle(world);
 
@@ -116,7 +116,7 @@ class CascadeTest {
     }
 
     @Test
-    void nothingIsWrittenWhileACascadeIsWell() {
+    void writesNothingWhileCascadeIsHealthy() {
         int before = world.log.size();
         world.run(Duration.ofMinutes(5));
 

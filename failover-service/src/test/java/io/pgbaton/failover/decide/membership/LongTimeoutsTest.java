@@ -13,8 +13,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Standbys lose their primary at once, the service only when its lease or its `hang_timeout` is over. What they say
-/// meanwhile is not held against them, however long that takes (rule M2).
+/// Standbys notice a lost primary immediately, but the service waits for the lease or `hang_timeout` to expire. The
+/// standbys stay electable during that time, however long it is (rule M2).
 class LongTimeoutsTest {
 
     private static World withLease(int seconds) {
@@ -37,7 +37,7 @@ class LongTimeoutsTest {
 
     @ParameterizedTest
     @ValueSource(ints = {3, 10, 12, 20, 30, 120, 300})
-    void aLostPrimaryIsFailedOverWhenItsLeaseEnds(int seconds) {
+    void failsOverWhenLeaseExpires(int seconds) {
         World world = withLease(seconds);
         int written = world.log.size();
 
@@ -51,7 +51,7 @@ class LongTimeoutsTest {
     }
 
     @Test
-    void aPrimaryThatHangsIsFailedOverWhenItsAgentGivesUpOnIt() {
+    void failsOverHungPrimaryWhenItsAgentReleasesLease() {
         World world = withLease(3);
         world.get(1).loseAnswers();
         detachStandbys(world);
@@ -66,7 +66,7 @@ class LongTimeoutsTest {
     }
 
     @Test
-    void aServiceThatReadNothingForAWhileDoesNotTakeThePrimaryForWell() {
+    void stalledServiceDoesNotAssumePrimaryIsHealthy() {
         World world = withLease(30);
         loseHostOfPrimary(world);
         world.run(Duration.ofSeconds(8));
@@ -78,7 +78,7 @@ class LongTimeoutsTest {
     }
 
     @Test
-    void whoLeavesAPrimaryThatIsWellIsNotElectableAsSoonAsWithAShortLease() {
+    void longLeaseDoesNotDelayExclusionOfDetachedStandby() {
         World world = withLease(30);
         world.get(2).stubborn = true;
         world.get(2).upstream = null;

@@ -24,7 +24,7 @@ public class SynchronousSetTest {
     private static final Duration LONG = Duration.ofSeconds(20);
 
     @Test
-    void commitsWaitForTheStandbysThatHaveStreamedForSomeTime() {
+    void includesStandbysThatHaveBeenStreaming() {
         World world = world(3, SynchronousRules.Mode.ON, 1);
         assertThat(set(world)).contains(any(1, 2, 3));
         assertThat(world.told(EventKind.SYNCHRONOUS_CHANGED)).isEqualTo(1);
@@ -34,7 +34,7 @@ public class SynchronousSetTest {
     }
 
     @Test
-    void aNameThatThePrimaryDoesNotShowIsNotWaitedFor() {
+    void excludesStandbyThatPrimaryDoesNotReport() {
         SynchronousRules rules =
                 new SynchronousRules(new SynchronousRules.Rule(SynchronousRules.Mode.STRICT, 1), Map.of());
         World world = World.ofNodes(3, World.RULES.conduct().with(rules));
@@ -47,7 +47,7 @@ public class SynchronousSetTest {
     }
 
     @Test
-    void whoIsGoneIsNotWaitedForAndComesBackIn() {
+    void removesUnavailableStandbyAndAddsItBack() {
         World world = world(3, SynchronousRules.Mode.ON, 2);
         world.get(3).silent = true;
         world.run(LONG);
@@ -58,7 +58,7 @@ public class SynchronousSetTest {
     }
 
     @Test
-    void withNobodyLeftCommitsWaitForNobodyAndThatIsToldOnce() {
+    void degradesWithoutStandbysAndReportsItOnce() {
         World world = world(2, SynchronousRules.Mode.ON, 1);
         world.get(2).silent = true;
         world.run(Duration.ofMinutes(2));
@@ -69,7 +69,7 @@ public class SynchronousSetTest {
     }
 
     @Test
-    void strictWaitsForWhoIsGone() {
+    void strictModeKeepsUnavailableStandby() {
         World world = world(3, SynchronousRules.Mode.STRICT, 2);
         world.get(3).silent = true;
         world.run(LONG);
@@ -84,13 +84,13 @@ public class SynchronousSetTest {
     }
 
     @Test
-    void strictBeginsWhenThereAreEnough() {
+    void strictModeStartsOnlyWithEnoughStandbys() {
         World world = world(2, SynchronousRules.Mode.STRICT, 2);
         assertThat(set(world)).isEmpty();
     }
 
     @Test
-    void offEndsWhatWasThereAndSaysNothingElse() {
+    void offModeClearsExistingSet() {
         World world = world(3, SynchronousRules.Mode.OFF, 1);
         assertThat(set(world)).isEmpty();
         ClusterView view = world.view();
@@ -107,7 +107,7 @@ public class SynchronousSetTest {
     }
 
     @Test
-    void aClusterMayHaveItsOwnRule() {
+    void clusterRuleOverridesDefault() {
         SynchronousRules rules = new SynchronousRules(
                 new SynchronousRules.Rule(SynchronousRules.Mode.OFF, 1),
                 Map.of(new ClusterId("orders"), new SynchronousRules.Rule(SynchronousRules.Mode.ON, 1)));
@@ -117,7 +117,7 @@ public class SynchronousSetTest {
     }
 
     @Test
-    void theNewPrimaryWaitsForTheOthersFromItsFirstCommitOn() {
+    void newPrimaryIsSynchronousFromFirstCommit() {
         World world = world(3, SynchronousRules.Mode.ON, 1);
         world.get(1).crash();
         assertThat(world.runUntil(() -> world.isSteady(2), LONG)).isTrue();
@@ -129,7 +129,7 @@ public class SynchronousSetTest {
     }
 
     @Test
-    void theLastOneWaitsForNobodyOrStrictlyForTheOldPrimary() {
+    void lastNodeDegradesOrInStrictModeWaitsForOldPrimary() {
         World world = world(2, SynchronousRules.Mode.ON, 1);
         world.get(1).crash();
         assertThat(world.runUntil(() -> world.isSteady(2), LONG)).isTrue();
@@ -144,7 +144,7 @@ public class SynchronousSetTest {
     }
 
     @Test
-    void twoNodesOfOneNameAreToldOnceAndTheSecondIsNotRenamed() {
+    void reportsDuplicateNameOnceAndKeepsOldName() {
         World world = world(3, SynchronousRules.Mode.ON, 1);
         world.get(3).profile = named(world.get(3).profile, "N2");
         world.run(LONG);

@@ -45,13 +45,13 @@ class ControlPlaneFailureTest {
     }
 
     @Test
-    void anElectionDoesNotWaitWhenTheOtherVotersHavePromised() {
+    void electionDoesNotWaitWhenOtherVotersHavePromised() {
         world.get(1).silent = true;
         assertThat(failsOverWithin(LEASE_AND_ELECTION)).isTrue();
     }
 
     @Test
-    void anElectionWaitsForTheGracePeriodWhenThePrimaryMayHaveAMajority() {
+    void electionWaitsForGracePeriodWhenPrimaryMayHaveMajority() {
         world.get(1).silent = true;
         world.get(3).silent = true;
         // lease and grace period with drift, from a heartbeat that may be 500 ms old
@@ -61,7 +61,7 @@ class ControlPlaneFailureTest {
     }
 
     @Test
-    void aStandalonePrimaryIsReplacedOnlyAfterAnOperatorConfirmsThatItIsStopped() {
+    void replacesStandalonePrimaryOnlyAfterOperatorConfirmsStop() {
         world = World.ofNodes(2);
         world.get(2).silent = true;
         world.run(Duration.ofSeconds(10));
@@ -78,7 +78,7 @@ class ControlPlaneFailureTest {
     }
 
     @Test
-    void anUnknownLagHaltsUntilThePrimaryReturns() {
+    void unknownLagHaltsUntilPrimaryReturns() {
         losePrimaryAndService();
         world.agents.values().forEach(agent -> agent.primaryPosition = null);
         assertThat(failsOverWithin(Duration.ofMinutes(1))).isFalse();
@@ -91,7 +91,7 @@ class ControlPlaneFailureTest {
     }
 
     @Test
-    void theLagLimitHoldsAfterARestartOfTheService() {
+    void enforcesLagLimitAfterServiceRestart() {
         claimPosition(world.get(2).lsn + World.RULES.maximumLag() + 1);
         losePrimaryAndService();
         assertThat(failsOverWithin(Duration.ofMinutes(1))).isFalse();
@@ -99,7 +99,7 @@ class ControlPlaneFailureTest {
     }
 
     @Test
-    void afterAFailedPromotionTheLagIsStillMeasuredAgainstTheOldPrimary() {
+    void measuresLagAgainstOldPrimaryAfterFailedPromotion() {
         world.get(2).lsn += World.RULES.maximumLag();
         world.get(1).lsn += 2 * World.RULES.maximumLag();
         world.get(2).promotes = false;
@@ -113,7 +113,7 @@ class ControlPlaneFailureTest {
     }
 
     @Test
-    void aRestartedServicePromotesAStandbyThatJoinedAfterTheOthersLeft() {
+    void restartedServicePromotesStandbyThatJoinedAfterOthersLeft() {
         world.get(2).silent = true;
         world.get(3).silent = true;
         world.agent(4).upstream = new NodeId(1);
@@ -125,7 +125,7 @@ class ControlPlaneFailureTest {
     }
 
     @Test
-    void theFlappingLimitLetsTheSameNodeResume() {
+    void flappingLimitLetsSameNodeResume() {
         world = World.ofNodes(3, FailoverRules.Conduct.DEFAULT);
         world.get(1).crash();
         assertThat(failsOverWithin(Duration.ofSeconds(1))).isTrue();

@@ -11,7 +11,7 @@ import io.pgbaton.failover.script.World;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/// All standbys had left the primary before it was lost: none has what it acknowledged since.
+/// All standbys were detached before the primary was lost, so none has the commits that it acknowledged afterward.
 class DetachedStandbysTest {
 
     private final World world = World.ofNodes(3);
@@ -30,12 +30,12 @@ class DetachedStandbysTest {
     }
 
     @Test
-    void nobodyIsPromotedAndTheWayOutIsToldAndLeadsOut() {
+    void refusesFailoverAndAdvisesCommandThatWorks() {
         losePrimaryAfterBothHadLeft();
 
         assertThat(world.last(EventKind.FAILOVER_REFUSED).outcome().details())
                 .contains(
-                        "n2, n3 could not be promoted already when n1 was lost",
+                        "no standby was electable when n1 was lost; down, detached or priority 0: n2, n3",
                         "pgbaton cluster accept-loss --cluster orders");
         world.ask(new Request.AcceptLoss(null, true));
         assertThat(world.runUntil(() -> world.isSteady(2) || world.isSteady(3), Duration.ofSeconds(10)))
@@ -43,7 +43,7 @@ class DetachedStandbysTest {
     }
 
     @Test
-    void anOrdinaryPromotionIsRefusedWithTheOneThatWorks() {
+    void refusesPromoteAndAdvisesAcceptLoss() {
         losePrimaryAfterBothHadLeft();
 
         world.ask(new Request.PromoteStandby(new NodeId(2)));
@@ -51,20 +51,20 @@ class DetachedStandbysTest {
 
         assertThat(world.events.getLast().outcome().details())
                 .contains(
-                        "`pgbaton cluster accept-loss --cluster orders --to-node-id 2 --unreachable-stopped` promotes it all the same");
+                        "`pgbaton cluster accept-loss --cluster orders --to-node-id 2 --unreachable-stopped` to promote it anyway");
         world.ask(new Request.AcceptLoss(new NodeId(2), true));
         assertThat(world.runUntil(() -> world.isSteady(2), Duration.ofSeconds(10)))
                 .isTrue();
     }
 
-    /// Its server runs, as when somebody has started it by hand for a look, and holds the most.
+    /// Simulates a server that was started outside pgbaton and has the most WAL.
     private void startBehindTheOperatorsBack(int node) {
         world.get(node).state = ServerState.RUNNING;
         world.get(node).lsn += 0x1000;
     }
 
     @Test
-    void whomAnOperatorPutToRestIsLeftInPeace() {
+    void doesNotPromoteStandbyStoppedByOperator() {
         world.ask(new Request.ServeNode(new NodeId(2), ServiceAction.STOP));
         world.run(Duration.ofSeconds(5));
         losePrimaryAfterBothHadLeft();
@@ -78,7 +78,7 @@ class DetachedStandbysTest {
     }
 
     @Test
-    void nobodyIsPromotedWhenAllThatIsLeftWasPutToRest() {
+    void promotesNoNodeWhenOperatorStoppedAllStandbys() {
         for (int standby = 2; standby <= 3; standby++) {
             world.ask(new Request.ServeNode(new NodeId(standby), ServiceAction.STOP));
             world.run(Duration.ofSeconds(5));

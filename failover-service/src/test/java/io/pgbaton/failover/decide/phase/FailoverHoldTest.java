@@ -12,7 +12,7 @@ import io.pgbaton.failover.script.World;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/// What keeps the service from failing over by itself: a pause, and a failover a short while ago.
+/// Conditions that block automatic failover: a pause and a recent failover.
 class FailoverHoldTest {
 
     private static final Duration SOON = Duration.ofSeconds(1);
@@ -34,7 +34,7 @@ class FailoverHoldTest {
     }
 
     @Test
-    void whilePausedNothingIsBegunAndItIsToldOnce() {
+    void pauseBlocksFailoverAndIsReportedOnce() {
         var id = world.ask(new Request.Pause("new switches", null));
         world.run(SOON);
         assertThat(world.last(EventKind.FAILOVER_PAUSED).subject().request()).isEqualTo(id);
@@ -51,11 +51,11 @@ class FailoverHoldTest {
     }
 
     @Test
-    void aPrimaryThatComesBackWhileNothingWasBegunIsToldOfEachTime() {
+    void reportsEveryRecoveryOfPrimaryDuringPause() {
         world.ask(new Request.Pause("new switches", null));
         world.run(SOON);
         for (int times = 1; times <= 2; times++) {
-            // the standbys keep its lease running
+            // the standbys keep extending its lease
             world.get(1).cut = true;
             world.run(Duration.ofSeconds(20));
             assertThat(world.told(EventKind.FAILOVER_REFUSED)).isEqualTo(times);
@@ -68,7 +68,7 @@ class FailoverHoldTest {
     }
 
     @Test
-    void aPauseOutlivesTheServiceAndEndsByItself() {
+    void pauseSurvivesServiceRestartAndExpires() {
         world.ask(new Request.Pause("maintenance", world.now().plusSeconds(120)));
         world.run(SOON);
         world.restartService();
@@ -83,7 +83,7 @@ class FailoverHoldTest {
     }
 
     @Test
-    void anOperatorsSwitchoverIsDoneWhilePaused() {
+    void allowsSwitchoverWhilePaused() {
         world.ask(new Request.Pause("maintenance", null));
         world.ask(new Request.Switchover(new NodeId(3)));
         assertThat(world.runUntil(() -> world.isSteady(3), SOON)).isTrue();
@@ -91,7 +91,7 @@ class FailoverHoldTest {
     }
 
     @Test
-    void aLossMayBeAcceptedWhilePausedOnceThePrimaryIsLost() {
+    void allowsAcceptLossWhilePausedOncePrimaryIsDown() {
         world.ask(new Request.Pause("maintenance", null));
         world.ask(new Request.AcceptLoss(new NodeId(3)));
         world.run(SOON);
@@ -103,7 +103,7 @@ class FailoverHoldTest {
     }
 
     @Test
-    void aSecondFailoverNeedsAnAcknowledgement() {
+    void secondFailoverRequiresAcknowledgment() {
         failOverOnce(CAREFUL);
         crash(2);
         world.run(Duration.ofMinutes(2));
@@ -120,7 +120,7 @@ class FailoverHoldTest {
     }
 
     @Test
-    void afterTheIntervalNobodyNeedBeAsked() {
+    void needsNoAcknowledgmentAfterInterval() {
         failOverOnce(CAREFUL);
         world.run(Duration.ofMinutes(10));
         crash(2);
@@ -129,7 +129,7 @@ class FailoverHoldTest {
     }
 
     @Test
-    void aPrimaryThatIsGoneIsReplacedAgainWhenTheOperatorsPolicySaysSo() {
+    void failsOverAgainWhenFailoverWhenPrimaryGoneIsSet() {
         failOverOnce(new FailoverRules.Conduct(Duration.ofMinutes(10), true));
         world.get(2).silent = true;
         assertThat(world.runUntil(() -> !world.view().isPrimary(new NodeId(2)), Duration.ofSeconds(6)))
@@ -137,7 +137,7 @@ class FailoverHoldTest {
     }
 
     @Test
-    void aStandbyThatItsCommandRefusesIsPassedOver() {
+    void skipsStandbyRejectedByValidationCommand() {
         world.get(2).refuses = "not in this rack";
         world.get(2).lsn += 100;
         crash(1);
@@ -145,7 +145,7 @@ class FailoverHoldTest {
     }
 
     @Test
-    void whenAllAreRefusedItIsToldOnceAndTheyAreAskedAgain() {
+    void reportsOnceAndRetriesWhenValidationRejectsAll() {
         world.get(2).refuses = "not now";
         world.get(3).refuses = "not now";
         crash(1);
@@ -162,7 +162,7 @@ class FailoverHoldTest {
     }
 
     @Test
-    void anOperatorMayChooseWhatItsCommandRefuses() {
+    void operatorMayOverrideValidationCommand() {
         world.get(2).refuses = "not now";
         world.get(3).refuses = "not now";
         world.ask(new Request.Switchover(new NodeId(3)));
@@ -170,7 +170,7 @@ class FailoverHoldTest {
     }
 
     @Test
-    void wishesThatMakeNoSenseAreRefused() {
+    void refusesInvalidPolicyRequests() {
         world.ask(new Request.Resume());
         world.ask(new Request.Acknowledge());
         world.ask(new Request.Pause("too late", world.now().minusSeconds(1)));
@@ -180,7 +180,7 @@ class FailoverHoldTest {
     }
 
     @Test
-    void afterAPauseTheNextThingInTheWayIsToldToo() {
+    void reportsNextBlockerAfterPauseEnds() {
         failOverOnce(CAREFUL);
         world.ask(new Request.Pause("new switches", null));
         world.run(SOON);

@@ -8,7 +8,7 @@ import io.pgbaton.failover.script.World;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/// Who comes back while an election is open, or has halted the cluster, may be the one that is missed.
+/// A node that returns during an election or a halt may be the candidate that was missing.
 class OpenElectionTest {
 
     private static final Duration SOON = Duration.ofSeconds(10);
@@ -22,7 +22,7 @@ class OpenElectionTest {
     }
 
     @Test
-    void whoHasPromisedANewerTermBeforeIsAskedForOneAboveThat() {
+    void raisesTermAboveEarlierPromise() {
         world.get(2).silent = true;
         world.get(3).silent = true;
         loseThePrimary();
@@ -36,7 +36,7 @@ class OpenElectionTest {
     }
 
     @Test
-    void aHaltedClusterGoesOnWhenAStandbyThatHasEverythingIsBack() {
+    void haltEndsWhenCaughtUpStandbyReturns() {
         world.get(1).lsn += 5000;
         world.get(3).lsn = world.get(1).lsn;
         world.run(Duration.ofSeconds(1));
@@ -50,7 +50,7 @@ class OpenElectionTest {
     }
 
     @Test
-    void itStaysHaltedForOneThatLacksAsMuch() {
+    void staysHaltedWhenLaggingStandbyReturns() {
         world.get(1).lsn += 5000;
         world.run(Duration.ofSeconds(1));
         world.get(3).silent = true;
@@ -65,10 +65,10 @@ class OpenElectionTest {
     }
 
     @Test
-    void itStaysHaltedForOneWhoseCommandRefuses() {
+    void staysHaltedWhenValidationRejectsStandby() {
         world.get(1).lsn += 5000;
         world.get(3).lsn = world.get(1).lsn;
-        world.get(3).refuses = "disk of the backups is full";
+        world.get(3).refuses = "the backup disk is full";
         world.run(Duration.ofSeconds(1));
         loseThePrimary();
         assertThat(world.runUntil(() -> world.phase() instanceof Phase.Halted, SOON))

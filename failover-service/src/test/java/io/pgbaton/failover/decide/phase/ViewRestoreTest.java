@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/// A failover service without a view, and agents that offer theirs (rule O6).
+/// A failover service that has no view restores one from the copies that agents offer (rule O6).
 class ViewRestoreTest {
 
     private final World world = World.ofNodes(3);
@@ -41,7 +41,7 @@ class ViewRestoreTest {
     }
 
     @Test
-    void theLeaseHoldersViewIsRestoredWithItsPauseAndLabels() {
+    void restoresLeaseHolderViewWithPauseAndLabels() {
         world.ask(new Request.Pause("maintenance", null));
         world.ask(new Request.LabelCluster(Map.of("tier", "1"), List.of()));
         world.run(Duration.ofSeconds(2));
@@ -57,7 +57,7 @@ class ViewRestoreTest {
     }
 
     @Test
-    void withoutALeaseEveryServerMustBeReachable() {
+    void requiresEveryServerWithoutLeaseHolder() {
         world.get(3).silent = true;
         world.get(1).crash();
         ClusterView stored = loseLog();
@@ -73,7 +73,7 @@ class ViewRestoreTest {
     }
 
     @Test
-    void anOperatorCanRestoreWithoutThePrimary() {
+    void operatorCanRestoreWithoutPrimary() {
         world.get(1).silent = true;
         ClusterView stored = loseLog();
         offer(2, stored, false);
@@ -89,7 +89,7 @@ class ViewRestoreTest {
     }
 
     @Test
-    void aViewThatANodeHasLeftBehindIsNotRestored() {
+    void doesNotRestoreOutdatedView() {
         ClusterView outdated = world.view();
         world.get(1).crash();
         assertThat(world.runUntil(() -> world.isSteady(2), Duration.ofSeconds(2)))
@@ -102,7 +102,7 @@ class ViewRestoreTest {
     }
 
     @Test
-    void theServicesOwnCopyIsRestoredForAgentsThatSendNoOffer() {
+    void restoresOwnCopyWhenAgentsSendNoOffer() {
         ClusterView stored = loseLog();
         world.recall(stored);
         assertThat(world.runUntil(() -> world.view().equals(stored), Duration.ofSeconds(10)))
@@ -110,7 +110,7 @@ class ViewRestoreTest {
     }
 
     @Test
-    void thePrimaryMovesAboveATermThatWasPromisedInALostElection() {
+    void primaryMovesAboveTermPromisedInLostElection() {
         ClusterView stored = loseLog();
         world.get(2).promised = stored.term().next();
         offer(1, stored, true);

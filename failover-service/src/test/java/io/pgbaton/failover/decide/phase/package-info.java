@@ -1,4 +1,3 @@
-/// One file for each phase of a cluster (`While...`): what is decided while it lasts.
 @NullMarked
 package io.pgbaton.failover.decide.phase;
 

@@ -28,10 +28,10 @@ class LabelsByCommandTest {
     }
 
     @Test
-    void labelsOutliveTheServiceAndAFailoverAndStandInEveryEvent() {
+    void labelsSurviveRestartAndFailoverAndAppearInEvents() {
         label(Map.of("team", "payments", "tier", "1"));
         assertThat(world.last(EventKind.CLUSTER_LABELLED).outcome().details())
-                .isEqualTo("alice labelled the cluster: team=payments, tier=1");
+                .isEqualTo("alice set the cluster's labels to: team=payments, tier=1");
         label(Map.of("tier", "2"), "team");
 
         world.restartService();
@@ -45,16 +45,16 @@ class LabelsByCommandTest {
     }
 
     @Test
-    void whatCannotBeIsRefused() {
+    void refusesInvalidLabelRequests() {
         label(Map.of("Team", "payments"));
         assertThat(refusal()).contains("such as team=payments");
         label(Map.of(), "team");
-        assertThat(refusal()).contains("no command has set the label team");
+        assertThat(refusal()).contains("label team was not set by a command");
         label(Map.of());
-        assertThat(refusal()).contains("it names no label");
+        assertThat(refusal()).contains("no label was given");
         label(Map.of("tier", "1"));
         label(IntStream.range(0, 16).boxed().collect(Collectors.toMap(each -> "label_" + each, each -> "x")));
-        assertThat(refusal()).contains("more labels than the 16");
+        assertThat(refusal()).contains("at most 16 labels");
 
         assertThat(world.view().labels()).isEqualTo(Map.of("tier", "1"));
     }

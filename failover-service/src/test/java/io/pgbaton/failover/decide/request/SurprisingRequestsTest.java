@@ -11,7 +11,7 @@ import io.pgbaton.failover.script.World;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/// What two people ask at once, and what can never come true.
+/// Concurrent requests, and requests that can never succeed.
 class SurprisingRequestsTest {
 
     private static final Duration SOON = Duration.ofSeconds(1);
@@ -23,26 +23,26 @@ class SurprisingRequestsTest {
     }
 
     @Test
-    void twoSwitchoversToWhoeverIsBestMoveThePrimaryOnce() {
+    void concurrentSwitchoversMovePrimaryOnce() {
         world.ask(new Request.Switchover(null));
         world.ask(new Request.Switchover(null));
         world.run(Duration.ofSeconds(30));
         assertThat(world.isSteady(2)).isTrue();
         assertThat(world.told(EventKind.STANDBY_SWITCHOVER)).isEqualTo(1);
-        assertThat(refusal()).contains("the primary has changed since it was asked");
+        assertThat(refusal()).contains("the primary has changed since the request was sent");
     }
 
     @Test
-    void whoCannotJoinIsNotRegistered() {
+    void refusesToRegisterNodeWithDifferentSystemId() {
         world.agent(4).system = new SystemId("7400000000000000002");
         world.run(SOON);
         world.ask(new Request.RegisterNode(new NodeId(4)));
         world.run(SOON);
-        assertThat(refusal()).contains("another database system");
+        assertThat(refusal()).contains("a different system identifier");
     }
 
     @Test
-    void aStrangerOpensNoElectionByItsRejoin() {
+    void rejoinOfUnknownNodeOpensNoElection() {
         world.get(1).lsn += 5000;
         world.run(SOON);
         world.get(1).silent = true;

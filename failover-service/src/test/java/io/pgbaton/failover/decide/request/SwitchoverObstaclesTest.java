@@ -15,8 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// What a switchover looks at before anything is stopped, how poolers hold their clients, and switchovers for
-/// later.
+/// Switchover prechecks, pausing of poolers, and scheduled switchovers.
 class SwitchoverObstaclesTest {
 
     private static final NodeId N2 = new NodeId(2);
@@ -40,15 +39,15 @@ class SwitchoverObstaclesTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            129 | 0 | 0     | 129 segments of n1 wait to be archived, more than 128
+            129 | 0 | 0     | 129 WAL segments of n1 are waiting to be archived (the limit is 128)
             0   | 2 | 0     | n1 has 2 prepared transactions
-            0   | 0 | 61000 | a transaction on n1 is open for 61 s
+            0   | 0 | 61000 | a transaction on n1 has been open for 61 s
             """)
-    void whatMakesItCostlyIsRefusedUnlessItIsForced(long archive, int prepared, long oldest, String words) {
+    void refusesCostlySwitchoverUnlessForced(long archive, int prepared, long oldest, String words) {
         say(1, new Readiness(archive, prepared, oldest, PLENTY));
         world.ask(new Request.Switchover(N2));
         world.run(MORE_THAN_PATIENCE);
-        assertThat(refusal()).contains(words).contains("--force does it nevertheless");
+        assertThat(refusal()).contains(words).contains("use --force to switch over anyway");
         assertThat(world.isSteady(1)).isTrue();
 
         world.ask(new Request.Switchover(N2, true, null));
@@ -57,11 +56,11 @@ class SwitchoverObstaclesTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            1 | 8 | 1000000000 | n2 has 1 free WAL senders for 2 standbys: raise max_wal_senders
-            8 | 1 | 1000000000 | n2 has 1 free replication slots for 2 standbys: raise max_replication_slots
-            8 | 8 | 1000       | n2 has 1000 bytes left for its log
+            1 | 8 | 1000000000 | n2 has 1 free WAL senders for 2 standbys; increase max_wal_senders
+            8 | 1 | 1000000000 | n2 has 1 free replication slots for 2 standbys; increase max_replication_slots
+            8 | 8 | 1000       | n2 has 1000 bytes of disk space free for WAL
             """)
-    void whoLacksWhatANewPrimaryNeedsIsNotChosen(int senders, int slots, long bytes, String words) {
+    void refusesTargetWithoutSpareCapacity(int senders, int slots, long bytes, String words) {
         say(2, new Readiness(null, 0, 0, new Readiness.Spare(senders, slots, bytes)));
         world.ask(new Request.Switchover(N2));
         world.run(MORE_THAN_PATIENCE);
@@ -71,7 +70,7 @@ class SwitchoverObstaclesTest {
     }
 
     @Test
-    void itBeginsByItselfWhenWhatStoodInItsWayIsOver() {
+    void startsAutomaticallyWhenObstacleClears() {
         say(1, new Readiness(null, 0, 61_000, PLENTY));
         world.ask(new Request.Switchover(N2));
         world.run(Duration.ofSeconds(5));
@@ -86,7 +85,7 @@ class SwitchoverObstaclesTest {
     }
 
     @Test
-    void thePrimaryIsStoppedWhenThePoolersHoldTheirClients() {
+    void stopsPrimaryOnlyAfterPoolersHavePaused() {
         drive(1);
         drive(3);
         world.ask(new Request.Switchover(N2));
@@ -102,7 +101,7 @@ class SwitchoverObstaclesTest {
     }
 
     @Test
-    void aPoolerThatCannotHoldEndsItAndNothingWasStopped() {
+    void abortsWithoutStoppingPrimaryWhenPoolerCannotPause() {
         drive(3);
         world.get(3).poolerStuck = true;
         world.ask(new Request.Switchover(N2));
@@ -111,12 +110,12 @@ class SwitchoverObstaclesTest {
         assertThat(world.isSteady(1)).isTrue();
         assertThat(world.logged(Decision.Fence.class)).isEmpty();
         assertThat(world.last(EventKind.REQUEST_FAILED).outcome().details())
-                .contains("the PgBouncer of n3 still has transactions open after 5 s")
-                .contains("n1 goes on as primary");
+                .contains("the PgBouncer of n3 still has open transactions after 5 s")
+                .contains("n1 stays primary");
     }
 
     @Test
-    void aPoolerWhoseAgentIsGoneIsNotWaitedFor() {
+    void doesNotWaitForPoolerOfSilentAgent() {
         drive(3);
         world.get(3).poolerStuck = true;
         world.get(3).silent = true;
@@ -126,7 +125,7 @@ class SwitchoverObstaclesTest {
     }
 
     @Test
-    void oneForLaterBeginsWhenItIsDueAlsoAfterARestart() {
+    void scheduledSwitchoverSurvivesServiceRestart() {
         Instant at = world.now().plusSeconds(60);
         world.ask(new Request.Switchover(N2, null, at));
         world.run(Duration.ofSeconds(20));
@@ -141,40 +140,40 @@ class SwitchoverObstaclesTest {
     }
 
     @Test
-    void oneForLaterCanBeTakenBackOrReplaced() {
+    void scheduledSwitchoverCanBeCanceled() {
         world.ask(new Request.CancelSwitchover());
         world.run(Duration.ofSeconds(1));
         assertThat(refusal()).contains("no switchover is planned");
         world.ask(new Request.Switchover(N2, null, world.now()));
         world.run(Duration.ofSeconds(1));
-        assertThat(refusal()).contains("is over already");
+        assertThat(refusal()).contains("is in the past");
 
         world.ask(new Request.Switchover(N2, null, world.now().plusSeconds(30)));
         world.run(Duration.ofSeconds(1));
         world.ask(new Request.CancelSwitchover());
         world.run(Duration.ofSeconds(60));
         assertThat(world.isSteady(1)).isTrue();
-        assertThat(world.last(EventKind.REQUEST_FAILED).outcome().details()).contains("alice cancelled");
+        assertThat(world.last(EventKind.REQUEST_FAILED).outcome().details()).contains("alice canceled");
     }
 
     @Test
-    void oneThatNobodyCouldBeginInTimeDoesNotComeOutOfTheBlue() {
+    void abandonsScheduledSwitchoverAfterServiceStall() {
         world.ask(new Request.Switchover(N2, null, world.now().plusSeconds(30)));
         world.run(Duration.ofSeconds(1));
         world.pause(Duration.ofMinutes(10));
         world.run(Duration.ofSeconds(30));
         assertThat(world.isSteady(1)).isTrue();
         assertThat(world.last(EventKind.REQUEST_FAILED).outcome().details())
-                .contains("does not happen: it could not begin within 5 minutes");
+                .contains("will not run: it could not start within 5 minutes");
     }
 
     @Test
-    void oneThatCannotBeginForMinutesIsGivenUp() {
+    void abandonsScheduledSwitchoverThatStaysBlocked() {
         say(1, new Readiness(null, 0, 61_000, PLENTY));
         world.ask(new Request.Switchover(N2, null, world.now().plusSeconds(5)));
         world.run(Duration.ofMinutes(6));
         assertThat(world.isSteady(1)).isTrue();
         assertThat(world.last(EventKind.REQUEST_FAILED).outcome().details())
-                .contains("does not happen: a transaction on n1 is open");
+                .contains("will not run: a transaction on n1 has been open");
     }
 }

@@ -1,4 +1,3 @@
-/// What operators ask for: checked, answered, and carried into the view.
 @NullMarked
 package io.pgbaton.failover.decide.request;
 
