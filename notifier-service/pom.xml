@@ -8,7 +8,7 @@
   </parent>
   <artifactId>notifier-service</artifactId>
   <name>pgbaton notifier-service</name>
-  <description>Tells people and programs what happened: mail, signed webhooks, retries, dead letters, a delivery log</description>
+  <description>Sends notifications for cluster events by email, chat, paging services and signed webhooks</description>
 
   <properties>
     <test.long>**/KilledNotifiersTest.java,**/StormDrillTest.java,**/SubscribeGuideTest.java</test.long>
@@ -192,7 +192,7 @@
       <artifactId>assertj-core</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- only for the compiler: the driver's classes carry its annotations -->
+    <!-- Compile-time only: the JDBC driver's classes use these annotations. -->
     <dependency>
       <groupId>org.checkerframework</groupId>
       <artifactId>checker-qual</artifactId>

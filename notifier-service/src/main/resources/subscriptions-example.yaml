@@ -1,52 +1,53 @@
-# Who hears of what. The notifier reads this file at its start and again whenever it changes; a new version with a
-# mistake in it is refused with one line in the log, and the old one stays in force.
+# Routes events to receivers. The notifier loads this file at startup and reloads it when it changes. If the new
+# version is invalid, the notifier logs an error and keeps the previous configuration.
 #
-# Secrets never stand here: write a reference to the environment, ${env:NAME}, or name a file. A file's path is
+# Do not put secrets in this file. Reference an environment variable with ${env:NAME}, or specify a file. Paths are
 # relative to this file.
 
-# How mail leaves. Needed as soon as one subscription has an `email`.
+# The SMTP server. Required if any subscription has an `email` receiver.
 smtp:
   host: mail.example.com
   port: 587                     # default: 587; 465 with tls: implicit; 25 with tls: disabled
-  tls: required                 # required (STARTTLS or nothing is sent) | optional | disabled | implicit
-  user: pgbaton                 # leave out user and password when the server asks for none
+  tls: required                 # required (STARTTLS is mandatory) | optional | disabled | implicit
+  user: pgbaton                 # omit user and password if the server needs no authentication
   password: ${env:PGBATON_SMTP_PASSWORD}      # or  password-file: smtp.password
   from: pgbaton <pgbaton@example.com>
-  # trust-file: mail-ca.pem     # a CA in PEM when the JVM's own do not know the server's certificate
+  # trust-file: mail-ca.pem     # CA certificate (PEM), if the JVM does not trust the server's certificate
 
-# Where people see the monitor's pages: messages lead there.
+# Base URL of the web UI, used for links in messages.
 # page: https://pgbaton.example.com
 
-# Clusters in which who takes a lost primary on also acknowledges the failover, so that the next one need not wait.
+# In these clusters, acknowledging a lost-primary incident also acknowledges the failover, so that the next
+# failover does not have to wait.
 # acknowledge-failovers: "orders-*"
 
-# Labels of clusters, for `match: {labels: {team: payments}}`.
+# Cluster labels, for use in `match: {labels: {team: payments}}`.
 # clusters:
 #   "orders-*": {team: payments}
 
 subscriptions:
-  # A person on call: everything that is wrong, on every cluster.
+  # The on-call DBA: all problems in all clusters.
   - name: on-call
     match:
-      severity: WARNING         # this and above: INFO | NOTICE | WARNING | ERROR | CRITICAL (default INFO)
+      severity: WARNING         # minimum severity: INFO | NOTICE | WARNING | ERROR | CRITICAL (default INFO)
     to:
       - email: dba-on-call@example.com
 
-  # The team that owns the orders database: failovers and switchovers only, by mail and into its own program.
+  # The team that owns the orders database: failovers and switchovers only, by email and webhook.
   - name: orders-team
     match:
-      clusters: [orders, "orders-*"]          # names; * is any text, ? any one character (default "*")
-      events: ["failover_*", standby_switchover, promote_error]     # likewise (default "*")
+      clusters: [orders, "orders-*"]          # * matches any text, ? one character (default "*")
+      events: ["failover_*", standby_switchover, promote_error]     # same wildcards (default "*")
     to:
       - email: orders-team@example.com
-      # POST of a CloudEvent, signed as Standard Webhooks says (standardwebhooks.com). A secret is whsec_ and 24 to
-      # 64 bytes in base64:  echo "whsec_$(openssl rand -base64 32)"
+      # Posts a CloudEvent with a Standard Webhooks signature (standardwebhooks.com). A secret is whsec_ followed by
+      # 24 to 64 bytes in base64:  echo "whsec_$(openssl rand -base64 32)"
       - webhook: https://orders.example.com/hooks/pgbaton
-        name: orders-hook       # how the log calls it; needed when the address itself is a reference
-        secret: ${env:PGBATON_ORDERS_SECRET}  # a list of several, or secret-file (one a line), while rotating
-        allow-private: false    # true: the receiver may be on a private or loopback address
+        name: orders-hook       # name in the delivery log; required if the URL is a reference
+        secret: ${env:PGBATON_ORDERS_SECRET}  # for rotation, use a list or secret-file (one per line)
+        allow-private: false    # set to true to allow private and loopback addresses
 
-  # More ways, each with its keys in docs/notifications.md:
+  # More examples. See docs/monitoring/notifications.md for all receiver types and their keys.
   # - name: payments-by-day
   #   match: {labels: {team: payments}, severity: WARNING}
   #   when: {days: mon-fri, hours: "08:00-18:00", zone: Europe/Berlin}
@@ -57,7 +58,7 @@ subscriptions:
   #   match: {severity: ERROR}
   #   to: {pagerduty: "${env:PGBATON_PAGERDUTY_KEY}"}
   #   escalate: {after: 15m, to: {email: head-of-operations@example.com}}
-  #   fallback: {after: 3, to: {email: dba-on-call@example.com}}      # when PagerDuty itself keeps failing
+  #   fallback: {after: 3, to: {email: dba-on-call@example.com}}      # if deliveries to PagerDuty fail
   # - name: what-happened-yesterday
   #   digest: 1d
   #   to: {email: dba@example.com}

@@ -9,7 +9,8 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Does once a second what nobody waits for: reaches for the log, takes due deliveries from it, and the chores.
+/// Runs background work once per second: reconnects to the delivery log, loads due deliveries from it, and runs the
+/// periodic tasks.
 public final class DeliveryHousekeeping {
 
     private static final Logger LOG = LoggerFactory.getLogger(DeliveryHousekeeping.class);
@@ -31,16 +32,17 @@ public final class DeliveryHousekeeping {
         this.chores = List.copyOf(chores);
     }
 
-    /// Something to be done every so many rounds.
+    /// A task that runs every `rounds` rounds.
     public record Chore(int rounds, Runnable work) {}
 
-    /// Starts, and waits a moment for the first look at the log: what it holds is older than anything the bus still
-    /// has, and must not be overtaken by it. A log that is away is not waited for any longer.
+    /// Starts the thread and waits briefly for the first read of the delivery log. Logged deliveries are older than
+    /// the events still in Kafka and must be sent first. If the database is unavailable, startup continues without
+    /// it.
     public void start() {
         loop.start();
         try {
             if (!firstRound.await(FIRST_LOOK.toMillis(), TimeUnit.MILLISECONDS)) {
-                LOG.warn("the history database does not answer yet: beginning without it");
+                LOG.warn("The history database is not responding; starting without it");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -70,11 +72,11 @@ public final class DeliveryHousekeeping {
         try {
             outbox.sweepOn();
         } catch (RuntimeException e) {
-            LOG.error("the log was not looked through, trying again: {}", e, e);
+            LOG.error("Failed to scan the delivery log, will retry: {}", e, e);
         }
     }
 
-    /// Each by itself: what always fails must not keep claims from being renewed, or files from being read.
+    /// Runs each task in isolation, so that a failing task cannot block claim renewal or configuration reloads.
     private void attend(long round) {
         attend(() -> {
             if (!deliveryLog.isAvailable()) {
@@ -93,7 +95,7 @@ public final class DeliveryHousekeeping {
         try {
             work.run();
         } catch (RuntimeException e) {
-            LOG.error("a part of the keeper's round failed, going on with the next: {}", e, e);
+            LOG.error("Failed to run a housekeeping task, continuing with the next one: {}", e, e);
         }
     }
 

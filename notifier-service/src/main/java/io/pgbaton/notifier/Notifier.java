@@ -50,8 +50,8 @@ import java.time.Duration;
 import java.util.List;
 import javax.sql.DataSource;
 
-/// The service, put together and running: reader → outbox → queue → dispatcher → outcome recorder, with the
-/// housekeeping beside.
+/// Assembles and runs the delivery pipeline (reader → outbox → queue → dispatcher → outcome recorder) and the
+/// housekeeping thread.
 public final class Notifier {
 
     private static final Duration LONGEST_BREAK = Duration.ofMinutes(5);
@@ -67,7 +67,7 @@ public final class Notifier {
     private final BusWriter writer;
     private final SilenceMirror mirror;
 
-    /// How Kafka is reached, where the delivery log is and how its tables are made, and who counts.
+    /// External resources: the Kafka address, the history database with its migration, and the metrics registry.
     public record Resources(
             BusAddress bus, DataSource database, Runnable migration, MeterRegistry meters, String instance) {}
 
@@ -79,7 +79,7 @@ public final class Notifier {
         OffsetTracker offsetTracker = new OffsetTracker();
         Counters counters = new Counters(resources.meters());
         DeliveryQueue queue = queue(settings.retry());
-        // both are checked against the world's clocks: a receiver's, and the broker's
+        // These use the system clock, because receivers and brokers compare the timestamps with their own clocks.
         KafkaConnection bus = new KafkaConnection(resources.bus(), settings.lookBack(), Clock.systemUTC());
         http = new HttpSender(settings.timeout(), Clock.systemUTC());
         writer = new BusWriter(bus);
@@ -125,7 +125,7 @@ public final class Notifier {
         reader = new EventsReader(bus, outbox, offsetTracker, new EventLogTable(database, deliveryLog), counters);
         Gauges gauges = new Gauges(resources.meters(), queue, deliveryLog, clock);
         Gauge.builder("notifier.reader.holding", reader, it -> it.isHolding() ? 1 : 0)
-                .description("1 while memory is full of deliveries and events wait in Kafka")
+                .description("1 while the in-memory delivery queue is full and event consumption is paused")
                 .register(resources.meters());
         DeliveryLogReader questions = new DeliveryLogReader(resources.database());
         housekeeping = new DeliveryHousekeeping(
@@ -170,7 +170,7 @@ public final class Notifier {
         return new DeliveryQueue(retry.holdBack(), rules, retry.perTarget());
     }
 
-    /// The housekeeping goes round once a second.
+    /// Converts an interval to housekeeping rounds, which last one second each.
     private static int rounds(Duration every) {
         return (int) Math.max(1, every.toSeconds());
     }
@@ -179,7 +179,7 @@ public final class Notifier {
         return new RetrySchedule(retry.waits(), retry.jitter());
     }
 
-    /// Events come in by `events`, which is opened when there is something to read.
+    /// Starts all threads. `events` is opened once the events topic exists.
     public void start(EventsSource events) {
         housekeeping.start();
         outcomes.start();
@@ -187,17 +187,17 @@ public final class Notifier {
         reader.start(events);
     }
 
-    /// For people who ask something of it.
+    /// Returns the operations that back the REST API.
     public Operations operations() {
         return operations;
     }
 
-    /// True while every thread goes round.
+    /// Whether all worker threads are running.
     public boolean isAlive() {
         return reader.isAlive() && dispatcher.isAlive() && outcomes.isAlive() && housekeeping.isAlive();
     }
 
-    /// True once events are being read, unless the history database cannot keep up with them.
+    /// Whether events are being consumed and the history database keeps up with them.
     public boolean isReady() {
         return reader.isReady() && !deliveryLog.isBehind();
     }

@@ -17,7 +17,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.eclipse.microprofile.reactive.messaging.Incoming;
 import org.jspecify.annotations.Nullable;
 
-/// The channel `events` of SmallRye Reactive Messaging, which is configured to stay closed until it is opened here.
+/// The SmallRye Reactive Messaging channel `events`. It is configured to start paused and is resumed here.
 @ApplicationScoped
 @Default
 @Identifier(NotifierChannel.NAME)
@@ -41,10 +41,10 @@ public class NotifierChannel implements EventsSource, KafkaConsumerRebalanceList
     }
 
     private EventsReader reader() {
-        return Objects.requireNonNull(reader, "the channel was opened by somebody else");
+        return Objects.requireNonNull(reader, "The events channel was resumed before a reader was registered");
     }
 
-    /// The next batch comes when this one is complete.
+    /// Processes a batch. The next batch is delivered when the returned stage completes.
     @Incoming(NAME)
     CompletionStage<Void> take(ConsumerRecords<byte[], byte[]> records) {
         return reader().take(records);

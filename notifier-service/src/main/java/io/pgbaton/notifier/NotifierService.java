@@ -23,8 +23,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Starts the notifier with Quarkus and stops it with it. A subscriptions file that is wrong is one line and an
-/// exit.
+/// Ties the notifier to the Quarkus lifecycle. An invalid subscriptions file logs one error and stops the service.
 @ApplicationScoped
 public class NotifierService {
 
@@ -76,7 +75,7 @@ public class NotifierService {
         }
     }
 
-    /// Empty until it runs.
+    /// Returns empty until the notifier has started.
     public Optional<Operations> operations() {
         return Optional.ofNullable(notifier).map(Notifier::operations);
     }

@@ -1,4 +1,5 @@
-/// The notifier service: it reads what happened to the fleet's clusters and tells those who want to know.
+/// The notifier service, which consumes cluster events and sends notifications to the configured receivers. This
+/// package assembles the service and holds the operations behind its REST API.
 @NullMarked
 package io.pgbaton.notifier;
 

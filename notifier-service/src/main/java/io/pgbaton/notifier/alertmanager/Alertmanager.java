@@ -20,18 +20,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/// One replica of Prometheus's Alertmanager, by its API v2. An alert is known by its labels, so they are those
-/// of the incident and never change while it lasts; everything else is an annotation.
+/// A Prometheus Alertmanager replica, accessed through API v2. Labels identify an alert, so they are derived from
+/// the incident and never change. All other data goes into annotations.
 ///
-/// @param sharesSilences whether silences that are made there count here, and the other way round
+/// @param sharesSilences whether silences are synchronized in both directions
 public record Alertmanager(String name, HttpAddress address, Map<String, String> labels, boolean sharesSilences)
         implements HttpEndpoint, Forgetful {
 
-    /// Until when an alert fires unless it is told again. Long enough for a notifier to be away without an
-    /// all-clear.
+    /// How long an alert fires unless it is re-sent. Long enough that a notifier outage does not resolve it.
     static final Duration FIRES_FOR = Duration.ofHours(1);
 
-    /// What only happened shows for a while and goes by itself.
+    /// How long the alert for a one-off event fires before it resolves automatically.
     private static final Duration PASSES_AFTER = Duration.ofMinutes(15);
 
     private static final int MOST_AT_ONCE = 500;
@@ -61,7 +60,7 @@ public record Alertmanager(String name, HttpAddress address, Map<String, String>
                             transport.clock().instant(),
                             transport.link(notice.event().cluster())))
                     .toList();
-            // what does not arrive does so next time
+            // A failed request is covered by the next periodic resend.
             transport.ways().http().send(post(alerts));
         }
     }
@@ -70,7 +69,7 @@ public record Alertmanager(String name, HttpAddress address, Map<String, String>
         return Post.json(api("alerts"), alerts);
     }
 
-    /// A part of its API v2.
+    /// Returns the address of an API v2 resource.
     HttpAddress api(String part) {
         String base = address.url().getRawPath() == null ? "" : address.url().getRawPath();
         return address.at((base.endsWith("/") ? base : base + "/") + "api/v2/" + part);
@@ -98,7 +97,7 @@ public record Alertmanager(String name, HttpAddress address, Map<String, String>
 
     private Map<String, String> labelsOf(Notice notice) {
         Map<String, String> all = new TreeMap<>(labels);
-        // what every alert is to have counts before what its cluster has
+        // Labels configured on the receiver take precedence over cluster labels.
         AlertLabels.of(notice).forEach((label, value) -> {
             if (AlertLabels.NAMES.contains(label) || !labels.containsKey(label)) {
                 all.put(label, value);
@@ -117,7 +116,7 @@ public record Alertmanager(String name, HttpAddress address, Map<String, String>
         return annotations;
     }
 
-    /// Label names and those of annotations have letters, digits and underscores.
+    /// Converts a name to a valid annotation name, which allows only letters, digits and underscores.
     private static String annotation(String name) {
         String plain = name.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "_");
         return plain.matches("[a-z].*") ? plain : "fact_" + plain;

@@ -12,8 +12,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/// Reads an `alertmanager` under `to`. Each replica is a receiver of its own: what one missed is no business of
-/// the others.
+/// Parses an `alertmanager` entry under `to`. Each replica becomes a separate receiver, so that retries for one
+/// replica do not affect the others.
 public final class AlertmanagerReader implements EndpointReader {
 
     private static final String KEY = "alertmanager";
@@ -28,12 +28,12 @@ public final class AlertmanagerReader implements EndpointReader {
     @Override
     public List<KnownKey> keys() {
         return HttpAddressReader.keysWith(
-                KnownKey.texts(KEY, "the addresses of all replicas, such as http://alertmanager-1:9093"),
-                KnownKey.map("labels", "labels that every alert gets, such as team: payments"),
+                KnownKey.texts(KEY, "URLs of all Alertmanager replicas, such as http://alertmanager-1:9093"),
+                KnownKey.map("labels", "labels added to every alert, such as team: payments"),
                 new KnownKey(
                         SILENCES,
                         KnownKey.Form.YES_NO,
-                        "false: silences made there do not count here, nor the other way round (default true)"));
+                        "whether to synchronize silences with Alertmanager in both directions (default true)"));
     }
 
     @Override

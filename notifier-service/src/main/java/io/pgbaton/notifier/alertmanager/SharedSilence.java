@@ -14,19 +14,20 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// A silence as Alertmanager has it. One that was made by pgbaton names that one's id behind its reason.
+/// A silence as stored in Alertmanager. A silence that pgbaton exported has the original ID appended to its
+/// comment.
 ///
-/// @param isOver it has expired there, by its time or by a person
+/// @param isExpired whether it timed out or was expired manually in Alertmanager
 record SharedSilence(String id, boolean isOver, Silence silence, String madeFrom) {
 
-    /// What the ids begin with that silences of Alertmanager have here.
+    /// Prefix of the local IDs of silences imported from Alertmanager.
     private static final String PREFIX = "alertmanager_";
 
     private static final Pattern MARK = Pattern.compile("(.*) \\[pgbaton ([\\w-]{1,80})]", Pattern.DOTALL);
     private static final int LONGEST_REASON = 500;
     private static final int LONGEST_NAME = 100;
 
-    /// As one of the list that `GET /api/v2/silences` answers.
+    /// Parses one element of the response to `GET /api/v2/silences`.
     static SharedSilence read(JsonNode json) {
         List<LabelMatcher> matchers = new ArrayList<>();
         json.path("matchers")
@@ -52,7 +53,7 @@ record SharedSilence(String id, boolean isOver, Silence silence, String madeFrom
                 isOurs ? marked.group(2) : "");
     }
 
-    /// What `POST /api/v2/silences` takes.
+    /// Builds the request body for `POST /api/v2/silences`.
     static Map<String, Object> written(Silence silence) {
         Map<String, Object> json = new LinkedHashMap<>();
         json.put("matchers", SilenceMatchers.of(silence.scope()));
@@ -63,14 +64,14 @@ record SharedSilence(String id, boolean isOver, Silence silence, String madeFrom
         return json;
     }
 
-    /// Whether a silence that is known here was made at Alertmanager.
+    /// Whether a local silence was imported from Alertmanager.
     static boolean isTheirs(Silence silence) {
         return silence.id().startsWith(PREFIX);
     }
 
-    /// Whether it can cover an alert of ours, all of which have `labels` besides their own. Any other label may be
-    /// one of a cluster: that is taken to be meant when it names our alerts, and not for all that others have
-    /// silenced.
+    /// Whether this silence can match a pgbaton alert, given that every such alert also has `labels`. An unknown
+    /// label is assumed to be a cluster label only if the silence matches on a pgbaton alert name. This avoids
+    /// importing the silences of unrelated systems.
     boolean concerns(Map<String, String> labels) {
         List<LabelMatcher> matchers = silence.scope().labels();
         boolean namesOurs = matchers.stream()
@@ -83,7 +84,7 @@ record SharedSilence(String id, boolean isOver, Silence silence, String madeFrom
                         || (namesOurs && !labels.containsKey(matcher.name())));
     }
 
-    /// The same as it counts here: what all of our alerts have, `labels`, is no condition.
+    /// Converts this silence to a local one, dropping the matchers on `labels`, which every pgbaton alert has.
     Silence counting(Map<String, String> labels) {
         List<LabelMatcher> conditions = silence.scope().labels().stream()
                 .filter(matcher -> AlertLabels.NAMES.contains(matcher.name()) || !labels.containsKey(matcher.name()))

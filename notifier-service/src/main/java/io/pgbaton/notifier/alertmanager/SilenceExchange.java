@@ -11,28 +11,28 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/// What has to change so that pgbaton and an Alertmanager have the same silences: what is made or ended on one
-/// side is so on the other.
+/// Computes the changes that synchronize silences between pgbaton and one Alertmanager. A silence that is created
+/// or expired on one side is created or expired on the other.
 ///
-/// @param here also those that ended a while ago
-/// @param there what Alertmanager has; read before `here`, so that none is there whose origin is not known yet
-/// @param labels those that every alert of ours has there
+/// @param local the local silences, including recently expired ones
+/// @param remote Alertmanager's silences; read before `local`, so that the origin of every exported copy is known
+/// @param labels the labels that every pgbaton alert has in this Alertmanager
 record SilenceExchange(List<Silence> here, List<SharedSilence> there, Map<String, String> labels) {
 
-    /// Two ends that are no further apart are one.
+    /// End times that differ by no more than this are considered equal.
     private static final Duration SAME = Duration.ofSeconds(1);
 
     sealed interface Change {}
 
     record Create(Silence silence) implements Change {}
 
-    /// Ends one there.
+    /// Expires a silence in Alertmanager.
     record Expire(String id) implements Change {}
 
-    /// Has one of theirs count here, or changes when it ends.
+    /// Imports a silence from Alertmanager or updates its end time.
     record Adopt(Silence silence) implements Change {}
 
-    /// Ends one here.
+    /// Expires a local silence.
     record End(String id) implements Change {}
 
     List<Change> changes(Instant now) {
@@ -70,7 +70,7 @@ record SilenceExchange(List<Silence> here, List<SharedSilence> there, Map<String
         return isSame ? Optional.empty() : Optional.of(new Adopt(theirs.counting(labels)));
     }
 
-    /// One of ours that is there: it goes with its original, and one is enough.
+    /// Expires an exported copy if its original has expired or if it is a duplicate.
     private Optional<Change> copy(SharedSilence copy, Optional<Silence> original, Instant now) {
         if (copy.isOver()) {
             return Optional.empty();
@@ -90,7 +90,7 @@ record SilenceExchange(List<Silence> here, List<SharedSilence> there, Map<String
         if (copies.isEmpty()) {
             return Optional.of(new Create(silence));
         }
-        // somebody ended it there before its time
+        // All copies were expired early in Alertmanager.
         return copies.stream().allMatch(SharedSilence::isOver) ? Optional.of(new End(silence.id())) : Optional.empty();
     }
 

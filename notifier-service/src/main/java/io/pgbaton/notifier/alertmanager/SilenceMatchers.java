@@ -12,12 +12,12 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/// A silence of names as Alertmanager has it.
+/// Converts a silence's name patterns to Alertmanager label matchers.
 final class SilenceMatchers {
 
     private SilenceMatchers() {}
 
-    /// What a silence covers, in conditions on these labels.
+    /// Returns the label matchers that are equivalent to the scope.
     static List<LabelMatcher> of(Silence.Scope scope) {
         String clusters = scope.clusters().pattern();
         LabelMatcher cluster = isPlain(clusters)
@@ -30,8 +30,8 @@ final class SilenceMatchers {
         return List.of(name, cluster);
     }
 
-    /// Names lose their underscores and get capitals, so that patterns look past both. An event is told under
-    /// the name of the incident that it begins.
+    /// Alert names are CamelCase without underscores, so the patterns ignore case and underscores. An event that
+    /// opens an incident is sent under the incident's name.
     private static Set<String> names(Glob what) {
         String glob = what.pattern();
         Set<String> names = new TreeSet<>();

@@ -23,8 +23,7 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Keeps the silences of pgbaton and of each Alertmanager the same. Every instance does so, again and again:
-/// what one has done is nothing to do for the others.
+/// Periodically synchronizes silences with each Alertmanager. Every instance runs it; the changes are idempotent.
 public final class SilenceMirror implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(SilenceMirror.class);
@@ -41,7 +40,7 @@ public final class SilenceMirror implements AutoCloseable {
         this.http = new HttpDialogue(patience);
     }
 
-    /// Comes back at once. A round that takes longer than usual is not joined by another.
+    /// Starts a synchronization in the background unless one is already running.
     public void begin() {
         if (underWay.compareAndSet(false, true)) {
             Thread.ofVirtual().name("silences").start(this::exchange);
@@ -49,7 +48,7 @@ public final class SilenceMirror implements AutoCloseable {
     }
 
     private void exchange() {
-        // replicas tell one another: what one has got, the next will have
+        // Replicas gossip silences to each other, so each silence is created on one replica only.
         Set<String> created = new HashSet<>();
         try {
             for (Endpoint endpoint : directory.get().endpoints().values()) {
@@ -60,8 +59,8 @@ public final class SilenceMirror implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (LogUnavailable e) {
-            // the delivery log says so; nothing is ended for not being known
-            LOG.debug("silences are not exchanged: {}", e.getMessage());
+            // The delivery log reports the outage. No silence is expired while the local state is unknown.
+            LOG.debug("Skipping silence synchronization: {}", e.getMessage());
         } finally {
             underWay.set(false);
         }
@@ -92,7 +91,7 @@ public final class SilenceMirror implements AutoCloseable {
         }
     }
 
-    /// Empty when it does not answer: that it is away is known from what it is told.
+    /// Returns empty if the request fails. An outage is already reported through failed deliveries.
     private Optional<List<SharedSilence>> list(Alertmanager replica) throws InterruptedException {
         HttpDialogue.Reply reply = http.ask("GET", replica.api("silences"), "");
         if (!reply.isGood()) {
@@ -105,14 +104,14 @@ public final class SilenceMirror implements AutoCloseable {
             }
             return Optional.of(silences);
         } catch (JsonProcessingException | DateTimeException e) {
-            LOG.warn("{} answers something else than its silences", replica.target());
+            LOG.warn("Failed to parse the list of silences from {}", replica.target());
             return Optional.empty();
         }
     }
 
     private static void complain(Alertmanager replica, HttpDialogue.Reply reply) {
         if (!reply.isGood()) {
-            LOG.warn("{} does not take a silence: {} {}", replica.target(), reply.status(), reply.text());
+            LOG.warn("Failed to update a silence in {}: {} {}", replica.target(), reply.status(), reply.text());
         }
     }
 

@@ -1,4 +1,4 @@
-/// The channel to Prometheus's Alertmanager: alerts that fire and are resolved.
+/// The Prometheus Alertmanager receiver: sends firing and resolved alerts and synchronizes silences.
 @NullMarked
 package io.pgbaton.notifier.alertmanager;
 

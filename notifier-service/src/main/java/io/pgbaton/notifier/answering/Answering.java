@@ -4,22 +4,22 @@ import io.pgbaton.notifier.endpoint.Endpoint;
 import java.time.Instant;
 import java.util.function.UnaryOperator;
 
-/// An endpoint by which people answer: its service calls the notifier, and proves by a signature that it is it.
+/// A receiver whose service calls the notifier back when a user acknowledges an incident. Callbacks are signed.
 public interface Answering extends Endpoint {
 
-    /// A request from outside. `header` answers the header of a name, or an empty text.
+    /// An incoming request. `header` returns the value of the named header, or an empty string.
     record Call(UnaryOperator<String> header, String body) {}
 
-    /// What a call turns out to be.
+    /// The result of verifying and parsing a callback.
     sealed interface Heard {}
 
-    /// No key of this endpoint has signed it, or not just now.
+    /// The signature matches none of this receiver's keys, or its timestamp is out of range.
     record Stranger() implements Heard {}
 
-    /// It is what it says, and asks for nothing.
+    /// The callback is authentic but requires no action.
     record Nothing() implements Heard {}
 
-    /// Somebody takes an incident on, `at` this time; `incident` is its id, or its key as a text.
+    /// A user acknowledged an incident at time `at`. `incident` is the incident's ID or the text form of its key.
     record TakenOn(String incident, String by, Instant at) implements Heard {}
 
     Heard hear(Call call, Instant now);

@@ -10,13 +10,13 @@ import java.util.List;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
-/// A signature as paging and chat services send it: `v1=` and an HMAC-SHA256 in hexadecimal, several with
-/// commas while keys are changed.
+/// A callback signature in the format of paging and chat services: `v1=` followed by a hexadecimal HMAC-SHA256.
+/// During key rotation the header holds several, separated by commas.
 public record CallSignature(String version, String header) {
 
     private static final String ALGORITHM = "HmacSHA256";
 
-    /// Whether one of the keys made one of them for this text.
+    /// Whether any of the signatures is valid for this text under any of the keys.
     public boolean isBy(List<Secret> keys, String signed) {
         String prefix = version + "=";
         List<byte[]> shown = Arrays.stream(header.split(",", -1))
@@ -35,7 +35,7 @@ public record CallSignature(String version, String header) {
             mac.init(new SecretKeySpec(key.bytes(), ALGORITHM));
             return mac.doFinal(signed.getBytes(StandardCharsets.UTF_8));
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every Java platform has " + ALGORITHM, e);
+            throw new IllegalStateException("Required algorithm is unavailable: " + ALGORITHM, e);
         }
     }
 }

@@ -1,4 +1,4 @@
-/// What people answer by the channel that told them, and how it is known that it was they.
+/// Signed callbacks that acknowledge incidents.
 @NullMarked
 package io.pgbaton.notifier.answering;
 

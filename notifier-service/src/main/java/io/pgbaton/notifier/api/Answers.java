@@ -11,14 +11,14 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.Map;
 
-/// Answers as JSON; what is wrong is `{"error": "…"}`, a line for a person.
+/// Builds JSON responses. An error is `{"error": "…"}` with a human-readable message.
 final class Answers {
 
     private static final int LONGEST_NAME = 100;
 
     private Answers() {}
 
-    /// Something that the history database may be needed for.
+    /// An operation that may need the history database.
     @FunctionalInterface
     interface Work {
         Response on(Operations operations) throws LogUnavailable, InvalidSubscriptions;
@@ -27,12 +27,12 @@ final class Answers {
     static Response of(NotifierService service, Work work) {
         try {
             return service.operations().isEmpty()
-                    ? error(Response.Status.SERVICE_UNAVAILABLE, "the notifier does not run yet")
+                    ? error(Response.Status.SERVICE_UNAVAILABLE, "The notifier is still starting")
                     : work.on(service.operations().get());
         } catch (InvalidSubscriptions e) {
             return invalid(e);
         } catch (LogUnavailable e) {
-            return error(Response.Status.SERVICE_UNAVAILABLE, "the history database is away: " + e.getMessage());
+            return error(Response.Status.SERVICE_UNAVAILABLE, "The history database is unavailable: " + e.getMessage());
         }
     }
 
@@ -46,7 +46,7 @@ final class Answers {
         return error(Response.Status.BAD_REQUEST, text);
     }
 
-    /// Says in which line and field of the text, too.
+    /// Builds a 400 response that includes the line and field of the error.
     private static Response invalid(InvalidSubscriptions wrong) {
         ObjectNode problem = JsonCodec.mapper()
                 .valueToTree(
@@ -76,7 +76,7 @@ final class Answers {
                 .build();
     }
 
-    /// Whether `by` says who asks.
+    /// Whether `by` is an acceptable user name.
     static boolean isName(String by) {
         return !by.isBlank() && by.length() <= LONGEST_NAME;
     }

@@ -6,8 +6,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.zip.CRC32;
 
-/// The entity tag of the subscriptions, `"17-5f0a11c3"`: which edition of what was made through REST, and a sum over
-/// the whole answer, in which the file of this instance is, too. Only the edition counts in `If-Match`.
+/// The entity tag of the subscriptions, such as `"17-5f0a11c3"`. It consists of the edition of the API-managed
+/// subscriptions and a checksum of the whole response, which also covers this instance's file. `If-Match` compares
+/// only the edition.
 final class EditionTag {
 
     private static final Pattern TAG = Pattern.compile("\"?(\\d{1,18})(-[0-9a-f]+)?\"?");
@@ -21,7 +22,7 @@ final class EditionTag {
         return "\"" + edition + "-" + Long.toHexString(sum.getValue()) + "\"";
     }
 
-    /// An empty edition is whichever there is; nothing at all is no tag of these.
+    /// Parses a tag. Returns an empty edition for `*`, and an empty result for a malformed tag.
     static Optional<OptionalLong> read(String tag) {
         if (tag.strip().equals(ANY)) {
             return Optional.of(OptionalLong.empty());

@@ -19,8 +19,8 @@ import java.util.Objects;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Where paging and chat services say that somebody takes an incident on. Nobody has to log in here: what is
-/// sent proves itself by a signature, and what does not is answered in no other way than what means nothing.
+/// Receives incident acknowledgments from paging and chat services. These routes require no login, because each
+/// request is authenticated by its signature.
 @Path("/api/v1/hooks")
 @Blocking
 public class HooksResource {
@@ -35,7 +35,7 @@ public class HooksResource {
         this.service = service;
     }
 
-    /// PagerDuty's webhooks, version 3.
+    /// Handles PagerDuty v3 webhooks.
     @POST
     @Path("pagerduty")
     @Consumes(MediaType.APPLICATION_JSON)
@@ -43,7 +43,7 @@ public class HooksResource {
         return answer("pagerduty", headers, body);
     }
 
-    /// The interactivity of a Slack app.
+    /// Handles interactivity requests from a Slack app.
     @POST
     @Path("slack")
     @Consumes(MediaType.APPLICATION_FORM_URLENCODED)
@@ -61,12 +61,12 @@ public class HooksResource {
         return Answers.of(service, operations -> switch (new TakingOn(operations).hear(kind, call, Instant.now())) {
             case TakingOn.Stranger _ -> {
                 LOG.debug(
-                        "a call to hooks/{} is refused: no key has signed these {} bytes just now", kind, body.length);
-                yield Answers.error(Response.Status.UNAUTHORIZED, "no key that is known here has signed this just now");
+                        "Rejected a request to hooks/{} ({} bytes): invalid or expired signature", kind, body.length);
+                yield Answers.error(Response.Status.UNAUTHORIZED, "Invalid or expired signature");
             }
             case TakingOn.Done(List<String> incidents) -> Answers.good(Map.of("acknowledged", incidents));
             case TakingOn.NotNow(String why) ->
-                Answers.error(Response.Status.SERVICE_UNAVAILABLE, "Kafka does not take it: " + why);
+                Answers.error(Response.Status.SERVICE_UNAVAILABLE, "Failed to publish to Kafka: " + why);
         });
     }
 }

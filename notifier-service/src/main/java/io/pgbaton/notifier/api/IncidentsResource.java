@@ -29,7 +29,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// What is wrong in the fleet, the newest first, and who takes it on.
+/// Lists incidents, newest first, and lets operators acknowledge and resolve them.
 @Path("/api/v1/incidents")
 @Blocking
 public class IncidentsResource {
@@ -42,7 +42,7 @@ public class IncidentsResource {
         this.callers = callers;
     }
 
-    /// `status` is open, acknowledged or resolved; `times` how often it came back before it was over.
+    /// `status` is open, acknowledged or resolved. `times` counts the recurrences before the incident was resolved.
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
     record Listed(
             String id,
@@ -103,7 +103,7 @@ public class IncidentsResource {
         return act(id, body, "resolved", operations -> operations::resolve);
     }
 
-    /// What somebody does to an incident.
+    /// An operator's action on an incident.
     private interface Deed {
         AttemptOutcome to(Incident incident, String by);
     }
@@ -111,19 +111,19 @@ public class IncidentsResource {
     private Response act(String id, byte[] body, String done, Function<Operations, Deed> deed) {
         if (!(JsonCodec.read(body, Taken.class) instanceof JsonCodec.Known<Taken>(Taken taken))
                 || !Answers.isName(taken.by())) {
-            return Answers.wrong("{\"by\":\"…\"} says who does so");
+            return Answers.wrong("The request body must name the user: {\"by\":\"…\"}");
         }
         String who = callers.get().signed(taken.by());
         return Answers.of(service, operations -> {
             Optional<Incident> incident = operations.incidents().find(id);
             if (incident.isEmpty()) {
-                return Answers.missing("there is no incident " + id);
+                return Answers.missing("Incident not found: " + id);
             }
             return switch (deed.apply(operations).to(incident.get(), who)) {
                 case AttemptOutcome.Delivered _ -> Answers.good(Map.of(done, id));
                 case AttemptOutcome.Refused refused -> Answers.error(Response.Status.CONFLICT, refused.reply());
                 case AttemptOutcome other ->
-                    Answers.error(Response.Status.SERVICE_UNAVAILABLE, "Kafka does not take it: " + other.reply());
+                    Answers.error(Response.Status.SERVICE_UNAVAILABLE, "Failed to publish to Kafka: " + other.reply());
             };
         });
     }

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// Has deliveries made again that were given up, or that a receiver lost.
+/// Replays deliveries that failed permanently or that a receiver lost.
 @Path("/api/v1/deliveries/replay")
 @Blocking
 public class ReplayResource {
@@ -51,7 +51,7 @@ public class ReplayResource {
     public Response replay(byte[] body) {
         if (!(JsonCodec.read(body, Wanted.class) instanceof JsonCodec.Known<Wanted>(Wanted wanted))
                 || !wanted.isNarrow()) {
-            return Answers.wrong("which ones? {\"id\":\"…\"}, or \"target\", \"cluster\" and \"since\"");
+            return Answers.wrong("Specify the deliveries to replay: {\"id\":\"…\"}, or any of \"target\", \"cluster\" and \"since\"");
         }
         return Answers.of(
                 service,

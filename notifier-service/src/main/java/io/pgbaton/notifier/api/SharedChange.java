@@ -31,7 +31,7 @@ import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/// Changes what is subscribed through REST, or says what would come of it.
+/// Applies a change to the API-managed subscriptions, or previews it in a dry run.
 @ApplicationScoped
 class SharedChange {
 
@@ -43,7 +43,8 @@ class SharedChange {
         this.callers = callers;
     }
 
-    /// How a change is asked for. `by` is for services without login; `event` is what a dry run shows messages of.
+    /// Request parameters. `by` names the user when authentication is disabled. `event` is the event type that a
+    /// dry run previews.
     public static class Terms {
 
         @HeaderParam("If-Match")
@@ -62,11 +63,11 @@ class SharedChange {
         String event = "failover_promote";
     }
 
-    /// `edition` is the one with this change; `previews` are what a dry run is for.
+    /// `edition` includes this change. `previews` is filled only in a dry run.
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
     record Done(long edition, List<String> subscriptions, boolean dryRun, List<Previews.Told> previews) {}
 
-    /// As it was written: line ends count in YAML and in templates.
+    /// Parses the body without sanitizing it, because line breaks are significant in YAML and in templates.
     static JsonNode tree(byte[] body) {
         try {
             return Optional.ofNullable(JsonCodec.mapper().readTree(body)).orElseGet(MissingNode::getInstance);
@@ -75,7 +76,7 @@ class SharedChange {
         }
     }
 
-    /// What stands behind `yaml`, else the body itself: JSON is YAML, too.
+    /// Returns the `yaml` field if present, and otherwise the body itself, since JSON is valid YAML.
     static String textIn(byte[] body) {
         JsonNode yaml = tree(body).path("yaml");
         return yaml.isTextual() ? yaml.textValue() : new String(body, StandardCharsets.UTF_8);
@@ -85,18 +86,18 @@ class SharedChange {
             throws LogUnavailable, InvalidSubscriptions {
         Optional<EventKind> event = EventKind.named(terms.event);
         if (event.isEmpty() || !Answers.isName(terms.by)) {
-            return Answers.wrong("event is one of docs/events.md, and by says who asks");
+            return Answers.wrong("\"event\" must be an event type (see docs/reference/events.md) and \"by\" must be a user name");
         }
         String tag = terms.tag == null && terms.dryRun ? "*" : terms.tag;
         if (tag == null) {
             return Answers.error(
                     PRECONDITION_REQUIRED,
-                    "say what you change, lest you undo what somebody else did: If-Match with the ETag of GET"
-                            + " /api/v1/subscriptions, or * for whatever there is");
+                    "An If-Match header is required to prevent lost updates. Send the ETag of GET"
+                            + " /api/v1/subscriptions, or * to overwrite any edition");
         }
         Optional<OptionalLong> edition = EditionTag.read(tag);
         if (edition.isEmpty()) {
-            return Answers.wrong("If-Match takes the ETag of GET /api/v1/subscriptions, or *");
+            return Answers.wrong("If-Match must be the ETag of GET /api/v1/subscriptions, or *");
         }
         Optional<Response> refusal = refusal(terms, sent);
         return refusal.isPresent()
@@ -111,7 +112,7 @@ class SharedChange {
         return switch (verdict) {
             case AccessVerdict.Allowed _ -> Optional.empty();
             case AccessVerdict.LoginNeeded _ ->
-                Optional.of(Answers.error(Response.Status.UNAUTHORIZED, "log in first"));
+                Optional.of(Answers.error(Response.Status.UNAUTHORIZED, "Authentication required"));
             case AccessVerdict.Refused(String why) -> Optional.of(Answers.error(Response.Status.FORBIDDEN, why));
             case AccessVerdict.Hidden(String why) -> Optional.of(Answers.missing(why));
         };
@@ -124,8 +125,8 @@ class SharedChange {
                 case SharedBook.Outdated(long edition) ->
                     Answers.error(
                             Response.Status.PRECONDITION_FAILED,
-                            "somebody else has changed them: edition " + edition
-                                    + " is in force; read them again, and change those");
+                            "The subscriptions were modified concurrently: the current edition is " + edition
+                                    + ". Fetch them again and reapply your change");
                 case SharedBook.Changed changed -> {
                     List<Previews.Told> previews = terms.dryRun
                             ? new Previews(

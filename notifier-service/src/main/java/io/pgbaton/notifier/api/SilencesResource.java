@@ -23,7 +23,7 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// Times in which people are not told of something. Each has an end and a reason.
+/// Lists, creates and expires silences. Every silence has an end time and a reason.
 @Path("/api/v1/silences")
 @Blocking
 public class SilencesResource {
@@ -40,8 +40,8 @@ public class SilencesResource {
         this.callers = callers;
     }
 
-    /// `clusters` and `what` are patterns; `from` is now unless given. `labels` are the conditions of one that
-    /// was made at Alertmanager.
+    /// `clusters` and `what` are glob patterns. `from` defaults to the current time. `labels` holds the matchers of
+    /// a silence imported from Alertmanager.
     @JsonInclude(JsonInclude.Include.NON_NULL)
     record Listed(
             @Nullable String id,
@@ -83,25 +83,25 @@ public class SilencesResource {
     @Consumes(MediaType.APPLICATION_JSON)
     public Response begin(byte[] body) {
         if (!(JsonCodec.read(body, Listed.class) instanceof JsonCodec.Known<Listed>(Listed wanted))) {
-            return Answers.wrong("the body is no silence:"
+            return Answers.wrong("Invalid silence. Expected:"
                     + " {\"clusters\":\"orders*\",\"until\":\"…\",\"by\":\"…\",\"reason\":\"…\"}");
         }
         Instant now = Instant.now();
         String what = wanted.what() == null ? Glob.ANY.pattern() : wanted.what();
         Instant from = wanted.from() == null ? now : wanted.from();
         if (!wanted.clusters().matches(PATTERN) || !what.matches(PATTERN)) {
-            return Answers.wrong("clusters and what are patterns of names: a-z, 0-9, _, -, * and ?");
+            return Answers.wrong("\"clusters\" and \"what\" must be name patterns consisting of a-z, 0-9, _, -, * and ?");
         }
         if (!Answers.isName(wanted.by())
                 || wanted.reason().isBlank()
                 || wanted.reason().length() > LONGEST_REASON) {
-            return Answers.wrong("\"by\" says who wants it and \"reason\" why, for whoever wonders");
+            return Answers.wrong("A silence requires a user name in \"by\" and a \"reason\" of at most 500 characters");
         }
         if (!wanted.until().isAfter(now)
                 || !wanted.until().isAfter(from)
                 || wanted.until().isAfter(now.plus(LONGEST))) {
-            return Answers.wrong("until " + wanted.until() + " is out of range: after now, and " + LONGEST.toDays()
-                    + " days at most");
+            return Answers.wrong("\"until\" " + wanted.until() + " is out of range: it must be in the future, after \"from\", and at most " + LONGEST.toDays()
+                    + " days from now");
         }
         Silence silence = new Silence(
                 UUID.randomUUID().toString(),
@@ -123,6 +123,6 @@ public class SilencesResource {
                 service,
                 operations -> operations.silences().end(id, Instant.now())
                         ? Answers.good(Map.of("ended", id))
-                        : Answers.missing("no silence " + id + " is in force"));
+                        : Answers.missing("Silence " + id + " does not exist or has expired"));
     }
 }

@@ -26,7 +26,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Who hears of what: those of the notifier's own file, which are only shown here, and those that are made here.
+/// Lists all subscriptions and edits the API-managed ones. Subscriptions from the file are read-only here.
 @Path("/api/v1/subscriptions")
 @Blocking
 public class SubscriptionsResource {
@@ -39,7 +39,7 @@ public class SubscriptionsResource {
         this.changes = changes;
     }
 
-    /// `subscription` is as it was written, for one that was made through REST; `from` is `file` or `rest`.
+    /// `from` is `file` or `rest`. `subscription` is the definition of an API-managed subscription as submitted.
     @JsonInclude(JsonInclude.Include.NON_NULL)
     record Listed(
             String name,
@@ -47,7 +47,7 @@ public class SubscriptionsResource {
             List<String> to,
             @Nullable ObjectNode subscription) {}
 
-    /// `edition` is for `If-Match`; `complaints` say what is written and not in force at this instance.
+    /// `edition` is the value for `If-Match`. `complaints` lists configuration that this instance could not apply.
     record Listing(long edition, List<Listed> subscriptions, List<String> complaints) {}
 
     @GET
@@ -90,7 +90,7 @@ public class SubscriptionsResource {
                 .build();
     }
 
-    /// Whether a whole file is right.
+    /// Validates a complete subscriptions file.
     @POST
     @Path("check")
     @Consumes(MediaType.APPLICATION_JSON)
@@ -98,10 +98,10 @@ public class SubscriptionsResource {
         JsonNode yaml = SharedChange.tree(body).path("yaml");
         return yaml.isTextual()
                 ? Answers.of(service, operations -> Answers.good(operations.check(yaml.textValue())))
-                : Answers.wrong("{\"yaml\":\"…\"} holds the text of the file");
+                : Answers.wrong("The request body must contain the text of the file: {\"yaml\":\"…\"}");
     }
 
-    /// In the place of all that were made here before.
+    /// Replaces all API-managed subscriptions.
     @PUT
     @Consumes(MediaType.APPLICATION_JSON)
     public Response replace(@BeanParam SharedChange.Terms terms, byte[] body) {
@@ -111,7 +111,7 @@ public class SubscriptionsResource {
         });
     }
 
-    /// One that is new, or in the place of the one that has this name.
+    /// Creates or replaces the subscription with this name.
     @PUT
     @Path("{name}")
     @Consumes(MediaType.APPLICATION_JSON)
@@ -131,8 +131,8 @@ public class SubscriptionsResource {
     public Response remove(@PathParam("name") String name, @BeanParam SharedChange.Terms terms) {
         return Answers.of(service, operations -> {
             if (!operations.shared().watch().shared().has(name)) {
-                return Answers.missing("no subscription of this name was made here; one that stands in the notifier's"
-                        + " file is removed there");
+                return Answers.missing("No API-managed subscription has this name. To remove a subscription that is defined in the"
+                        + " subscriptions file, edit that file");
             }
             SubmittedText gone = new SubmittedText("", Map.of(name, ""), List.of());
             return changes.make(operations, terms, gone, known -> known.without(name));

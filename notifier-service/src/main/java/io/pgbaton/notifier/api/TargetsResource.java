@@ -18,7 +18,7 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.Optional;
 
-/// Who can be told, and whether he hears it.
+/// Lists receivers, previews their messages and sends test notifications.
 @Path("/api/v1/targets")
 @Blocking
 public class TargetsResource {
@@ -41,7 +41,7 @@ public class TargetsResource {
         return Answers.of(service, operations -> Answers.good(operations.targets()));
     }
 
-    /// What a receiver would be told of an event of this kind.
+    /// Returns the message that a receiver would get for an event of this type.
     @GET
     @Path("preview")
     public Response preview(
@@ -49,7 +49,7 @@ public class TargetsResource {
             @QueryParam("event") @DefaultValue("failover_promote") String event) {
         Optional<EventKind> kind = EventKind.named(event);
         if (kind.isEmpty()) {
-            return Answers.wrong("\"" + PrintableText.of(event) + "\" is no event; docs/events.md has the list");
+            return Answers.wrong("\"" + PrintableText.of(event) + "\" is not an event type; see docs/reference/events.md");
         }
         return Answers.of(
                 service,
@@ -60,7 +60,7 @@ public class TargetsResource {
     }
 
     private static Response unknown(String target, Operations operations) {
-        return Answers.missing("no receiver \"" + PrintableText.of(target) + "\"; there are "
+        return Answers.missing("Unknown receiver \"" + PrintableText.of(target) + "\". Configured receivers: "
                 + String.join(", ", operations.targets()));
     }
 
@@ -70,7 +70,7 @@ public class TargetsResource {
     public Response test(byte[] body) {
         if (!(JsonCodec.read(body, Wanted.class) instanceof JsonCodec.Known<Wanted>(Wanted wanted))
                 || !Answers.isName(wanted.by())) {
-            return Answers.wrong("{\"target\":\"…\",\"by\":\"…\"} says who is to be told, and who asks");
+            return Answers.wrong("The request body must name the receiver and the user: {\"target\":\"…\",\"by\":\"…\"}");
         }
         String who = callers.get().signed(wanted.by());
         return Answers.of(service, operations -> {
@@ -82,7 +82,7 @@ public class TargetsResource {
                         .orElseGet(() -> unknown(wanted.target(), operations));
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
-                return Answers.error(Response.Status.SERVICE_UNAVAILABLE, "the notifier stops");
+                return Answers.error(Response.Status.SERVICE_UNAVAILABLE, "The notifier is shutting down");
             }
         });
     }

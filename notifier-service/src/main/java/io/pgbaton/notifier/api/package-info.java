@@ -1,4 +1,4 @@
-/// What can be asked of the notifier over HTTP, besides its log: incidents, silences, checks, tests and replays.
+/// The REST API (deliveries, incidents, silences, subscriptions, receivers and callbacks) and the health checks.
 @NullMarked
 package io.pgbaton.notifier.api;
 

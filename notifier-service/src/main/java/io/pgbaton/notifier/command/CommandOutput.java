@@ -6,8 +6,8 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 
-/// What a command writes: its beginning is kept for the log, the rest is read and dropped, so that no command waits for
-/// a reader.
+/// Captures the start of a command's output for the delivery log. The rest is read and discarded, so that the
+/// command never blocks on a full pipe.
 final class CommandOutput {
 
     private static final int SHOWN = 200;
@@ -33,7 +33,7 @@ final class CommandOutput {
                 keep(chunk, length);
             }
         } catch (IOException e) {
-            // it was ended: there is no more to read
+            // The process was killed, so there is no more output.
         }
     }
 
@@ -41,9 +41,9 @@ final class CommandOutput {
         kept.write(chunk, 0, Math.min(length, SHOWN - kept.size()));
     }
 
-    /// In one line, to be put behind another; empty when it said nothing.
+    /// Returns the output as a single-line message suffix, or an empty string if there was none.
     String inWords() throws InterruptedException {
-        // a program that it left running may keep the output open
+        // A background child process may keep the stream open.
         reader.join(LAST_WORDS);
         synchronized (this) {
             String text = kept.toString(StandardCharsets.UTF_8)

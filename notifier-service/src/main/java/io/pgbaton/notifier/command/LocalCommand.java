@@ -22,12 +22,12 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
-/// A command on this host. Exit code 0 is a success; after any other it is run again, like everything that was
-/// not delivered.
+/// Runs a command on the notifier's host. Exit status 0 means success; any other status is retried like any failed
+/// delivery.
 record LocalCommand(String name, String command) implements Endpoint {
 
     private static final Set<String> INHERITED = Set.of("PATH", "HOME", "LANG", "LC_ALL", "TZ");
-    /// As PostgreSQL writes a time, which is what repmgr passes.
+    /// PostgreSQL's timestamp format, which is what repmgr passes.
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss.SSSSSSx", Locale.ROOT);
 
@@ -41,7 +41,7 @@ record LocalCommand(String name, String command) implements Endpoint {
         return command;
     }
 
-    /// The values; the command itself stands in the subscriptions file, maybe with a password in it.
+    /// Shows only the placeholder values, because the command itself may contain a password.
     @Override
     public Preview preview(HttpEndpoint.Telling telling) {
         Map<String, String> head = new TreeMap<>();
@@ -55,13 +55,13 @@ record LocalCommand(String name, String command) implements Endpoint {
                         "/bin/sh", "-c", ShellText.of(command).script())
                 .redirectInput(new File("/dev/null"))
                 .redirectErrorStream(true);
-        // the service's own environment holds passwords
+        // The service's environment contains passwords.
         builder.environment().keySet().retainAll(INHERITED);
         builder.environment().putAll(variables(delivery.event()));
         try {
             return run(builder.start(), transport);
         } catch (IOException e) {
-            return AttemptOutcome.Failed.because("the command cannot be run: " + e.getMessage());
+            return AttemptOutcome.Failed.because("cannot start the command: " + e.getMessage());
         }
     }
 
@@ -70,7 +70,7 @@ record LocalCommand(String name, String command) implements Endpoint {
         try {
             if (!process.waitFor(transport.patience().toMillis(), TimeUnit.MILLISECONDS)) {
                 return AttemptOutcome.Failed.because(
-                        "ended after " + transport.patience().toSeconds() + " s, it was still running");
+                        "the command timed out after " + transport.patience().toSeconds() + " s and was killed");
             }
         } finally {
             process.descendants().forEach(ProcessHandle::destroyForcibly);
@@ -80,7 +80,7 @@ record LocalCommand(String name, String command) implements Endpoint {
         return process.exitValue() == 0 ? new AttemptOutcome.Delivered(reply) : AttemptOutcome.Failed.because(reply);
     }
 
-    /// A NUL cannot stand in any, and a script may well write them to a terminal.
+    /// Strips control characters: an environment variable cannot contain NUL, and scripts may print the values.
     private static Map<String, String> variables(ClusterEvent event) {
         Map<String, String> variables = new HashMap<>();
         values(event)
@@ -89,8 +89,8 @@ record LocalCommand(String name, String command) implements Endpoint {
         return variables;
     }
 
-    /// What repmgr fills in. `%p`, `%c` and `%a` are whom the event is about besides its node: the primary that
-    /// a standby joined, whom it follows, who was primary before.
+    /// Returns the values of repmgr's placeholders. `%p`, `%c` and `%a` describe the other node in the event: the
+    /// former primary, the upstream, or the primary that a standby joined.
     private static Map<Character, String> values(ClusterEvent event) {
         NodeId node = event.subject().node();
         Map<String, String> data = event.outcome().data();

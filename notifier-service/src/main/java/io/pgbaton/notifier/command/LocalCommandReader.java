@@ -7,7 +7,7 @@ import io.pgbaton.notifier.config.section.Section;
 import io.pgbaton.notifier.endpoint.Endpoint;
 import java.util.List;
 
-/// Reads a `command` under `to`.
+/// Parses a `command` entry under `to`.
 public final class LocalCommandReader implements EndpointReader {
 
     private static final String KEY = "command";
@@ -15,8 +15,8 @@ public final class LocalCommandReader implements EndpointReader {
     @Override
     public List<KnownKey> keys() {
         return List.of(
-                KnownKey.text(KEY, "a shell command, with %n, %e, %s, %t, %d, %p, %c and %a as repmgr has them"),
-                KnownKey.text("name", "how the log calls it (default: the command's first word)"));
+                KnownKey.text(KEY, "shell command; supports repmgr's placeholders %n, %e, %s, %t, %d, %p, %c and %a"),
+                KnownKey.text("name", "receiver name in the delivery log (default: the first word of the command)"));
     }
 
     @Override

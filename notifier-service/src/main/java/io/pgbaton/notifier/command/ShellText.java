@@ -2,8 +2,8 @@ package io.pgbaton.notifier.command;
 
 import java.util.Locale;
 
-/// A shell command with repmgr's placeholders, such as `/usr/local/bin/notify %n %e %s "%t" "%d"`. Their values reach
-/// the shell as variables and never as text of the command: whatever an event says, it runs nothing.
+/// A shell command with repmgr's placeholders, such as `/usr/local/bin/notify %n %e %s "%t" "%d"`. Values are
+/// passed as environment variables and never interpolated, so event data cannot inject commands.
 record ShellText(String script) {
 
     static final String PLACEHOLDERS = "nestdpca";
@@ -43,7 +43,7 @@ record ShellText(String script) {
         };
     }
 
-    /// In quotes of its own where there are none: an empty value stays a word.
+    /// Quotes an unquoted reference, so that an empty value remains an argument.
     private static String reference(char placeholder, Quotes quotes) {
         String variable = "${" + variable(placeholder) + "}";
         return switch (quotes) {

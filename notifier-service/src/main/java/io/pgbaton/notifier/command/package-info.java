@@ -1,4 +1,4 @@
-/// The channel to a program on the notifier's host, called as repmgr calls its event_notification_command.
+/// Runs a local command in the same way as repmgr's `event_notification_command`.
 @NullMarked
 package io.pgbaton.notifier.command;
 

@@ -14,7 +14,7 @@ import io.pgbaton.notifier.topic.KafkaTopicReader;
 import io.pgbaton.notifier.webhook.WebhookReader;
 import java.util.List;
 
-/// All ways to tell somebody. A new one is a package of its own and a line here.
+/// Lists the supported receiver types. To add a type, implement its reader and register it here.
 final class Channels {
 
     private Channels() {}
@@ -33,14 +33,14 @@ final class Channels {
                 new KafkaTopicReader());
     }
 
-    /// Those that may be subscribed through REST: a command would run on this host.
+    /// Returns the types allowed in API-managed subscriptions. Commands are excluded because they run on this host.
     static List<EndpointReader> shared(SecretReader secrets) {
         return readers(secrets).stream()
                 .filter(reader -> !(reader instanceof LocalCommandReader))
                 .toList();
     }
 
-    /// The key that says which one an entry under `to` is of.
+    /// Returns the key that identifies the type of an entry under `to`.
     static String nameOf(EndpointReader channel) {
         return channel.keys().getFirst().name();
     }

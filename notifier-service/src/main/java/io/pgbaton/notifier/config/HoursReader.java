@@ -17,13 +17,13 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Reads a `when`.
+/// Parses a `when` section.
 final class HoursReader {
 
     static final List<KnownKey> KEYS = List.of(
-            KnownKey.texts("days", "such as mon-fri, or [sat, sun] (default: all)"),
-            KnownKey.text("hours", "such as 08:00-18:00; 22:00-06:00 goes over midnight (default: all day)"),
-            KnownKey.text("zone", "whose clocks count, such as Europe/Berlin (default UTC)"));
+            KnownKey.texts("days", "days of the week, such as mon-fri or [sat, sun] (default: every day)"),
+            KnownKey.text("hours", "time range, such as 08:00-18:00; 22:00-06:00 spans midnight (default: all day)"),
+            KnownKey.text("zone", "time zone, such as Europe/Berlin (default UTC)"));
 
     private static final Pattern HOURS = Pattern.compile("(\\d\\d:\\d\\d)\\s*-\\s*(\\d\\d:\\d\\d)");
 
@@ -41,7 +41,7 @@ final class HoursReader {
         Section hours = when.at("hours");
         Matcher times = HOURS.matcher(hours.optionalText().orElse("00:00-00:00"));
         if (!times.matches()) {
-            throw hours.wrong("\"" + hours.text() + "\" is not a time such as 08:00-18:00");
+            throw hours.wrong("\"" + hours.text() + "\" is not a time range such as 08:00-18:00");
         }
         return Optional.of(new Hours(
                 days.isEmpty() ? EnumSet.allOf(DayOfWeek.class) : days,
@@ -70,7 +70,7 @@ final class HoursReader {
 
     private static LocalTime time(Section section, String text) throws InvalidSubscriptions {
         try {
-            // the end of a day is the beginning of the next
+            // 24:00 is midnight at the start of the next day.
             return text.equals("24:00") ? LocalTime.MIDNIGHT : LocalTime.parse(text);
         } catch (DateTimeException e) {
             throw section.wrong("\"" + text + "\" is not a time such as 08:00");

@@ -16,8 +16,8 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// Reads a `match`. A pattern for events that matches none of this version's is a mistake in writing: said at
-/// once, since nobody would miss mails that never come.
+/// Parses a `match` section. An event pattern that matches no known event type is rejected, because such a typo
+/// would otherwise suppress notifications unnoticed.
 final class MatchReader {
 
     static final String LABEL = "[a-zA-Z_][a-zA-Z0-9_]*";
@@ -29,10 +29,10 @@ final class MatchReader {
     private MatchReader() {}
 
     static final List<KnownKey> KEYS = List.of(
-            KnownKey.texts("events", "names of events; * is any text, ? any one character (default *)"),
-            KnownKey.texts("clusters", "names of clusters, with the same wildcards (default *)"),
-            KnownKey.text("severity", "this and above: " + SEVERITIES + " (default INFO)"),
-            KnownKey.map("labels", "labels that the cluster has, all of them, by the section clusters"));
+            KnownKey.texts("events", "event types; * matches any text and ? matches one character (default *)"),
+            KnownKey.texts("clusters", "cluster names, with the same wildcards (default *)"),
+            KnownKey.text("severity", "minimum severity: " + SEVERITIES + " (default INFO)"),
+            KnownKey.map("labels", "labels that the cluster must all have, as assigned in the clusters section"));
 
     static Match read(Section section, ClusterLabels known) throws InvalidSubscriptions {
         if (!section.isThere()) {
@@ -54,7 +54,7 @@ final class MatchReader {
                 new Match.Labels(section.at("labels").texts(LABEL), known));
     }
 
-    /// The section `clusters`: patterns of names, and the labels of those clusters.
+    /// Parses the `clusters` section, which maps cluster name patterns to labels.
     static ClusterLabels labels(Section clusters) throws InvalidSubscriptions {
         List<ClusterLabels.Labelled> all = new ArrayList<>();
         for (Section pattern : clusters.named()) {
@@ -73,7 +73,7 @@ final class MatchReader {
 
     private static Glob glob(Section section, String pattern) throws InvalidSubscriptions {
         if (!pattern.matches("[a-z0-9_*?-]+")) {
-            throw section.wrong("\"" + pattern + "\" can match no name: use a-z, 0-9, _, -, * and ?");
+            throw section.wrong("\"" + pattern + "\" is not a valid pattern: use a-z, 0-9, _, -, * and ?");
         }
         return new Glob(pattern);
     }

@@ -7,36 +7,37 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/// The service's settings, `pgbaton.notifier.*` in its properties file.
+/// The `pgbaton.notifier.*` settings.
 @ConfigMapping(prefix = "pgbaton.notifier")
 public interface NotifierConfig {
 
-    /// Kafka's bootstrap servers; `pgbaton.bus` unless set.
+    /// Kafka bootstrap servers. Defaults to `pgbaton.bus`.
     String bus();
 
-    /// The subscriptions file.
+    /// Path of the subscriptions file.
     String subscriptions();
 
-    /// A folder for what this instance has to know at its next start; where the subscriptions file is unless given.
+    /// Directory for state that this instance keeps across restarts. Defaults to the directory of the subscriptions
+    /// file.
     Optional<String> state();
 
-    /// The consumer group; all notifiers of one fleet share it.
+    /// Kafka consumer group. All notifiers of a fleet must use the same group.
     @WithDefault("pgbaton-notifier")
     String group();
 
-    /// How this instance signs its claims in the delivery log; the same after a restart. A leading `auto` is
-    /// the host's name.
+    /// Name under which this instance claims deliveries in the delivery log. It must be stable across restarts. A
+    /// leading `auto` is replaced by the host name.
     String instance();
 
-    /// How old an event may be that is still notified when the service starts for the first time ever.
+    /// Maximum age of events that are still notified when the consumer group starts for the first time.
     @WithDefault("10m")
     Duration lookBack();
 
-    /// How long one attempt may take.
+    /// Timeout for one delivery attempt.
     @WithDefault("15s")
     Duration timeout();
 
-    /// How long ended deliveries stay in the log: as long as events stay on the bus.
+    /// Retention of completed deliveries in the delivery log. The default equals the retention of events in Kafka.
     @WithDefault("30d")
     Duration keep();
 
@@ -46,58 +47,60 @@ public interface NotifierConfig {
 
     Alerts alerts();
 
-    /// How many deliveries may be in memory while the history database is away (about 2 KiB each).
+    /// Maximum number of deliveries held in memory while the history database is unavailable (about 2 KiB each).
     @WithName("memory-limit")
     @WithDefault("5000")
     int memoryLimit();
 
-    /// What people are not bothered with. A lost primary is told at once, and so is that there is a new one.
+    /// Delays that suppress short-lived incidents. A lost primary and its replacement are always notified
+    /// immediately.
     interface Incident {
 
-        /// How long something has to be wrong before they are told.
+        /// How long a problem must last before a notification is sent.
         @WithDefault("10s")
         Duration grace();
 
-        /// How long it has to be over before they are told that it is.
+        /// How long a problem must stay cleared before the resolved notification is sent.
         @WithDefault("1m")
         Duration settle();
     }
 
-    /// What Alertmanager hears again and again.
+    /// Intervals for Alertmanager receivers.
     interface Alerts {
 
-        /// How often it is told of what still fires: one that was restarted knows nothing.
+        /// Interval at which firing alerts are re-sent. Alertmanager loses its alerts when it restarts.
         @WithDefault("1m")
         Duration repeat();
 
-        /// How often silences are compared with its own.
+        /// Interval at which silences are synchronized with Alertmanager.
         @WithDefault("10s")
         Duration silences();
     }
 
     interface Retry {
 
-        /// The waits before each attempt; after the last the delivery goes to the dead letters.
+        /// Delay before each delivery attempt. After the last attempt fails, the delivery goes to the dead-letter
+        /// topic.
         @WithDefault("0s,5s,30s,2m,10m,30m,2h,5h,10h,14h,20h,24h")
         List<Duration> waits();
 
-        /// The share of a wait that chance may add, 0 to 1.
+        /// Maximum random jitter added to a delay, as a fraction from 0 to 1.
         @WithDefault("0.1")
         double jitter();
 
-        /// How many deliveries to one receiver may be under way at once.
+        /// Maximum number of concurrent deliveries to one receiver.
         @WithDefault("16")
         int perTarget();
 
-        /// How many failures in a row make a receiver be left alone, and for how long at first; doubles up to
-        /// 5m.
+        /// Number of consecutive failures that opens a receiver's circuit breaker.
         @WithDefault("5")
         int breakerFailures();
 
+        /// How long the circuit breaker initially stays open. The pause doubles after each failure, up to 5 minutes.
         @WithDefault("15s")
         Duration breakerPause();
 
-        /// How long an undelivered message holds back the later ones about its cluster to the same receiver.
+        /// How long an undelivered message blocks later messages for the same cluster and receiver.
         @WithDefault("2m")
         Duration holdBack();
     }

@@ -6,15 +6,15 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/// The subscriptions that were made through REST, which all notifiers of a fleet have in common. Each change makes a
-/// new `edition` of all of them; each is written as in the file, with its name.
+/// The API-managed subscriptions, which all notifiers of a fleet share. Every change creates a new `edition` of the
+/// whole set. Each subscription has the same structure as in the file.
 public record SharedSubscriptions(long edition, List<ObjectNode> subscriptions) {
 
     public static final SharedSubscriptions NONE = new SharedSubscriptions(0, List.of());
 
     static final String NAME = "name";
 
-    /// Before the names, where complaints say what they are about.
+    /// Prefix of the field paths in error messages.
     private static final String PLACE = "shared.";
 
     public SharedSubscriptions {
@@ -29,7 +29,7 @@ public record SharedSubscriptions(long edition, List<ObjectNode> subscriptions) 
         return PLACE + name;
     }
 
-    /// What a complaint is about, by its field.
+    /// Returns the name of the subscription that contains the given field path.
     Optional<String> nameIn(String field) {
         return subscriptions.stream()
                 .map(SharedSubscriptions::nameOf)
@@ -41,12 +41,12 @@ public record SharedSubscriptions(long edition, List<ObjectNode> subscriptions) 
         return subscriptions.stream().anyMatch(each -> nameOf(each).equals(name));
     }
 
-    /// The next edition: these in the place of all.
+    /// Returns the next edition, with all subscriptions replaced.
     public SharedSubscriptions replaced(List<ObjectNode> all) {
         return new SharedSubscriptions(edition + 1, all);
     }
 
-    /// The next edition: with this one, in the place of the one that has its name.
+    /// Returns the next edition, with this subscription added or replacing the one of the same name.
     public SharedSubscriptions with(ObjectNode subscription) {
         List<ObjectNode> all = new ArrayList<>(subscriptions);
         String name = nameOf(subscription);
@@ -58,12 +58,12 @@ public record SharedSubscriptions(long edition, List<ObjectNode> subscriptions) 
         return replaced(all);
     }
 
-    /// The next edition.
+    /// Returns the next edition, without the named subscription.
     public SharedSubscriptions without(String name) {
         return replaced(rest(name));
     }
 
-    /// The same edition, as far as it can be used.
+    /// Returns the same edition without the named subscription, which cannot be used.
     SharedSubscriptions leavingOut(String name) {
         return new SharedSubscriptions(edition, rest(name));
     }

@@ -12,22 +12,22 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/// Subscriptions that somebody sent as YAML or JSON, and where in his text each of them stands.
+/// Subscriptions submitted as YAML or JSON, with the path of each one in the submitted text.
 public record SubmittedText(String text, Map<String, String> places, List<ObjectNode> subscriptions) {
 
-    /// These stand in addresses as they are.
+    /// Names appear unescaped in URLs.
     private static final String NAME = "[A-Za-z0-9][A-Za-z0-9._-]{0,99}";
 
     private static final String ALL = "subscriptions";
     private static final Path NO_FILE = Path.of("");
 
-    /// One, which is to be called `name`.
+    /// Parses a single subscription and assigns it `name`.
     public static SubmittedText one(String text, String name) throws InvalidSubscriptions {
         Section root = new Section(NO_FILE, "", YamlText.tree("", text));
         return new SubmittedText(text, Map.of(name, ""), List.of(named(root, name)));
     }
 
-    /// A list of them, also below `subscriptions` as in the file.
+    /// Parses a list of subscriptions, either at the top level or under `subscriptions` as in the file.
     public static SubmittedText all(String text) throws InvalidSubscriptions {
         Section root = new Section(NO_FILE, "", YamlText.tree("", text));
         if (!root.node().isArray()) {
@@ -39,7 +39,7 @@ public record SubmittedText(String text, Map<String, String> places, List<Object
             String name = each.at(SharedSubscriptions.NAME).text();
             found.add(named(each, name));
             if (places.putIfAbsent(name, each.path()) != null) {
-                throw each.at(SharedSubscriptions.NAME).wrong("\"" + name + "\" is the name of an earlier one");
+                throw each.at(SharedSubscriptions.NAME).wrong("\"" + name + "\" is already the name of another subscription");
             }
         }
         return new SubmittedText(text, places, found);
@@ -47,14 +47,14 @@ public record SubmittedText(String text, Map<String, String> places, List<Object
 
     private static ObjectNode named(Section section, String name) throws InvalidSubscriptions {
         if (!(section.node() instanceof ObjectNode given)) {
-            throw section.wrong("a subscription is expected here: names and values, such as to: {slack: …}");
+            throw section.wrong("expected a subscription: a mapping such as to: {slack: …}");
         }
         Section called = section.at(SharedSubscriptions.NAME);
         if (called.isThere() && !called.text().equals(name)) {
-            throw called.wrong("\"" + called.text() + "\" is not \"" + name + "\", which it was sent as");
+            throw called.wrong("\"" + called.text() + "\" does not match the name \"" + name + "\" in the URL");
         }
         if (!name.matches(NAME)) {
-            throw called.wrong("\"" + name + "\" cannot be called so through REST: letters, digits, ., _ and -");
+            throw called.wrong("\"" + name + "\" is not a valid name for an API-managed subscription: use letters, digits, ., _ and -");
         }
         ObjectNode subscription = given.objectNode();
         subscription.put(SharedSubscriptions.NAME, name);
@@ -64,7 +64,7 @@ public record SubmittedText(String text, Map<String, String> places, List<Object
         return subscription;
     }
 
-    /// What is wrong with one of them, as who wrote the text sees it.
+    /// Translates the location of a validation error to the line and field in the submitted text.
     public InvalidSubscriptions explained(InvalidSubscriptions wrong) {
         for (Map.Entry<String, String> each : places.entrySet()) {
             String known = SharedSubscriptions.placeOf(each.getKey());

@@ -15,23 +15,23 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Reads one of the `subscriptions`.
+/// Parses one entry of `subscriptions`.
 record SubscriptionReader(TargetsReader targets, ClusterLabels labels) {
 
     static final List<KnownKey> KEYS = List.of(
-            KnownKey.text("name", "how the log and the messages call it"),
-            new KnownKey("match", KnownKey.Form.TREE, "which events (default: all)"),
-            new KnownKey("to", KnownKey.Form.TREE, "who is told, by any number of channels"),
-            new KnownKey("when", KnownKey.Form.TREE, "the hours in which people are told (default: always)"),
-            KnownKey.text("digest", "one message that often instead of many, such as 1h or 1d (default: none)"),
-            new KnownKey("escalate", KnownKey.Form.TREE, "who is told when nobody takes an incident on"),
-            new KnownKey("fallback", KnownKey.Form.TREE, "who is told when a receiver keeps failing"));
+            KnownKey.text("name", "name shown in logs and messages"),
+            new KnownKey("match", KnownKey.Form.TREE, "events to match (default: all)"),
+            new KnownKey("to", KnownKey.Form.TREE, "receivers to notify"),
+            new KnownKey("when", KnownKey.Form.TREE, "days and hours during which notifications are sent to users (default: always)"),
+            KnownKey.text("digest", "send one summary at this interval instead of single messages, such as 1h or 1d (default: none)"),
+            new KnownKey("escalate", KnownKey.Form.TREE, "receivers to notify if an incident is not acknowledged"),
+            new KnownKey("fallback", KnownKey.Form.TREE, "receivers to notify if deliveries keep failing"));
     static final List<KnownKey> ESCALATE = List.of(
-            KnownKey.text("after", "how long that is waited for, such as 15m"),
-            new KnownKey("to", KnownKey.Form.TREE, "who is told then"));
+            KnownKey.text("after", "how long to wait for an acknowledgment, such as 15m"),
+            new KnownKey("to", KnownKey.Form.TREE, "receivers of the escalation"));
     static final List<KnownKey> FALLBACK = List.of(
-            new KnownKey("after", KnownKey.Form.NUMBER, "how many attempts fail before that (default: 3)"),
-            new KnownKey("to", KnownKey.Form.TREE, "who is told then"));
+            new KnownKey("after", KnownKey.Form.NUMBER, "number of failed attempts that triggers the fallback (default: 3)"),
+            new KnownKey("to", KnownKey.Form.TREE, "fallback receivers"));
 
     private static final int USUAL_FAILURES = 3;
     private static final int MOST_FAILURES = 100;
@@ -57,7 +57,7 @@ record SubscriptionReader(TargetsReader targets, ClusterLabels labels) {
         }
         for (Target target : to) {
             if (!target.isForPeople() || target.keepsAlerts()) {
-                throw section.wrong(target + " takes no digest: mail and chat do");
+                throw section.wrong(target + " does not support digests; only email and chat receivers do");
             }
         }
         return Optional.of(span(section));
@@ -82,7 +82,7 @@ record SubscriptionReader(TargetsReader targets, ClusterLabels labels) {
         List<Target> to = targets.read(section.at("to"), endpoints);
         for (Target target : to) {
             if (!target.isForPeople()) {
-                throw section.at("to").wrong(target + " is a program, and takes nothing on: it can hear everything");
+                throw section.at("to").wrong(target + " is an automated receiver and cannot be used for escalation; subscribe it directly");
             }
         }
         return Optional.of(new Escalation(span(section.at("after")), to));
@@ -91,7 +91,7 @@ record SubscriptionReader(TargetsReader targets, ClusterLabels labels) {
     private static Duration span(Section section) throws InvalidSubscriptions {
         Matcher span = SPAN.matcher(section.text());
         if (!span.matches()) {
-            throw section.wrong("\"" + section.text() + "\" is not a time such as 15m, 90s, 2h or 1d");
+            throw section.wrong("\"" + section.text() + "\" is not a duration such as 15m, 90s, 2h or 1d");
         }
         long amount = Long.parseLong(span.group(1));
         return switch (span.group(2)) {

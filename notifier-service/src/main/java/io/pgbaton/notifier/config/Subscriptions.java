@@ -11,12 +11,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
-/// A subscriptions file that was read and found right: who hears of what, and how each is reached.
+/// A validated subscription configuration: the routes and the receivers.
 ///
-/// @param acknowledgedFailovers the clusters in which who takes a lost primary on also acknowledges the
-///     failover
-/// @param confidential what it refers to, and nobody may see
-/// @param shared those among them that were made through REST
+/// @param acknowledgedFailovers clusters in which acknowledging a lost-primary incident also acknowledges the
+///   failover
+/// @param secrets the secrets that the configuration references, which must be masked in all output
+/// @param shared the API-managed subscriptions
 public record Subscriptions(
         Routing routing,
         EndpointDirectory directory,
@@ -31,22 +31,22 @@ public record Subscriptions(
     String inWords() {
         int fromRest = shared.subscriptions().size();
         return routing.subscriptions().size() + " subscriptions"
-                + (fromRest == 0 ? "" : " (" + fromRest + " made through REST, edition " + shared.edition() + ")")
+                + (fromRest == 0 ? "" : " (" + fromRest + " API-managed, edition " + shared.edition() + ")")
                 + ", "
                 + directory.endpoints().size() + " receivers";
     }
 
-    /// The same for several to one target.
+    /// Makes one attempt to deliver a batch to a single receiver. Secrets are masked in the outcome.
     public AttemptOutcome deliver(List<Delivery> all, Transport transport) throws InterruptedException {
         return confidential.masked(directory.deliver(all, transport));
     }
 
-    /// Makes one attempt. No secret comes back with the answer.
+    /// Makes one delivery attempt. Secrets are masked in the outcome.
     public AttemptOutcome deliver(Delivery delivery, Transport transport) throws InterruptedException {
         return confidential.masked(directory.deliver(delivery, transport));
     }
 
-    /// Begins one, where that needs no waiting.
+    /// Starts a non-blocking attempt, or returns empty if the receiver does not support it.
     public Optional<CompletionStage<AttemptOutcome>> begin(Delivery delivery, Transport transport) {
         return directory
                 .of(delivery.target())
