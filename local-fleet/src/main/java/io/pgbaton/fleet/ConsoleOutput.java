@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/// Where the words for the person go. Colours only on a terminal, and not where NO_COLOR asks for none.
+/// Writes console output. Uses colors only on a terminal and only if NO_COLOR is not set.
 public final class ConsoleOutput {
 
     private final PrintStream out;
@@ -25,7 +25,7 @@ public final class ConsoleOutput {
         return new ConsoleOutput(System.out, terminal && refused.isEmpty());
     }
 
-    /// The same words on standard error, where standard output carries data.
+    /// Returns an output that writes to standard error, for commands whose standard output carries data.
     public ConsoleOutput aside() {
         return new ConsoleOutput(System.err, colours);
     }
@@ -56,7 +56,7 @@ public final class ConsoleOutput {
         return paint("2", text);
     }
 
-    /// Columns as wide as their widest cell.
+    /// Prints a table in which each column is as wide as its widest cell.
     public void table(List<List<String>> rows) {
         int columns = rows.stream().mapToInt(List::size).max().orElse(0);
         int[] widths = new int[columns];

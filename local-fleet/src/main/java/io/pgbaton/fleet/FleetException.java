@@ -1,7 +1,7 @@
 package io.pgbaton.fleet;
 
-/// Something on this machine is not as it must be. The message is one clear line for the person at the terminal
-/// (more lines only where they quote a log), so it is shown as it is, without a stack trace.
+/// A failure of the local fleet that is shown to the user without a stack trace. The message is a single line,
+/// unless it quotes a log file.
 public final class FleetException extends RuntimeException {
 
     public FleetException(String message) {

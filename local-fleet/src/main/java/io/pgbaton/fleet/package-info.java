@@ -1,4 +1,4 @@
-/// A whole pgbaton fleet on one machine, of the real programs; here is what a person reads of it, good or bad.
+/// Runs a complete pgbaton fleet of real processes on one machine. This package holds console output and errors.
 @NullMarked
 package io.pgbaton.fleet;
 

@@ -22,11 +22,11 @@ import org.jose4j.jws.AlgorithmIdentifiers;
 import org.jose4j.jws.JsonWebSignature;
 import org.jose4j.lang.JoseException;
 
-/// As much of a provider of logins (OpenID Connect) as tests of its tokens need: its description, its key, and a token
-/// for whoever asks on loopback. Each role has the groups `ROLE-of-orders`, for `orders-*`, and `ROLE-of-all`.
+/// A minimal OpenID Connect provider for tests. It serves a discovery document and a signing key, and issues a
+/// token to any caller on loopback. Each role has two groups: `ROLE-of-orders`, for `orders-*`, and `ROLE-of-all`.
 public final class LoginProvider implements AutoCloseable {
 
-    /// The setting that has its address.
+    /// The name of the setting that holds the provider's URL.
     public static final String ADDRESS = "quarkus.oidc.auth-server-url";
 
     private static final String KEY_ID = "one";
@@ -35,14 +35,14 @@ public final class LoginProvider implements AutoCloseable {
     private final RsaJsonWebKey key;
     private final HttpServer server;
 
-    /// Started.
+    /// Creates and starts the provider.
     public LoginProvider() {
         try {
             key = RsaJwkGenerator.generateJwk(2048);
             key.setKeyId(KEY_ID);
             server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         } catch (IOException | JoseException e) {
-            throw new FleetException("no provider of logins", e);
+            throw new FleetException("Failed to start the OpenID Connect provider", e);
         }
         server.createContext("/keys", exchange -> answer(exchange, new JsonWebKeySet(key).toJson()));
         server.createContext("/.well-known/openid-configuration", exchange -> answer(exchange, description()));
@@ -54,7 +54,7 @@ public final class LoginProvider implements AutoCloseable {
         return "http://127.0.0.1:" + server.getAddress().getPort();
     }
 
-    /// What has a service believe it.
+    /// Returns the settings that make a service trust this provider.
     public Map<String, String> settings() {
         Map<String, String> settings = new HashMap<>(Map.of(
                 ADDRESS,
@@ -70,7 +70,7 @@ public final class LoginProvider implements AutoCloseable {
         return settings;
     }
 
-    /// From the provider at `url`, for somebody who is called as his group is.
+    /// Requests a token from the provider at `url` for a user who has the same name as the group.
     public static String token(String url, String group, Duration life) throws IOException {
         URLConnection asked = URI.create(url + "/token/" + group + "/" + life.toSeconds())
                 .toURL()

@@ -15,11 +15,11 @@ import java.util.Optional;
 import java.util.Properties;
 import javax.net.ssl.SSLContext;
 
-/// By what the fleet's own tools reach its parts: as its administrator. Where nothing is secured, only
-/// PostgreSQL asks who they are.
+/// The administrator credentials that the fleet's tools use to connect to its components. In an insecure fleet,
+/// only PostgreSQL requires authentication.
 public record OperatorLogin(FleetPlan plan, FleetFolder folder, Secrets secrets) {
 
-    /// A Kafka client's settings: where the brokers are, and how to log in.
+    /// Returns the connection and authentication settings for a Kafka client.
     public Map<String, Object> kafka() {
         Map<String, Object> settings = new HashMap<>(
                 plan.secured() ? KafkaTls.in(folder.operatorCredentials()).client() : Map.of());
@@ -39,7 +39,7 @@ public record OperatorLogin(FleetPlan plan, FleetFolder folder, Secrets secrets)
         return properties;
     }
 
-    /// What a service wants to see in the header `Authorization`.
+    /// Returns the value of the `Authorization` header for service requests.
     public Optional<String> bearer() {
         return token().map(token -> "Bearer " + token);
     }
@@ -51,11 +51,11 @@ public record OperatorLogin(FleetPlan plan, FleetFolder folder, Secrets secrets)
         try {
             return Optional.of(Files.readString(folder.token()).strip());
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot read " + folder.token(), e);
+            throw new UncheckedIOException("Cannot read " + folder.token(), e);
         }
     }
 
-    /// For services that speak TLS.
+    /// Returns the TLS context for services that use TLS.
     public Optional<SSLContext> tls() {
         return plan.secured() && plan.isOnNetwork()
                 ? Optional.of(new LiveCredentials(new CredentialsFolder(folder.operatorCredentials())).context())

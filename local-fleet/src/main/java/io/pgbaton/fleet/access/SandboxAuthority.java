@@ -24,13 +24,13 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// Makes a new fleet's authority, and certificates and keys for every part: what `pgbaton security init` and
-/// `pgbaton node enrol` do on real hosts.
+/// Creates the CA of a new fleet and issues certificates and keys for every component, as `pgbaton security init`
+/// and `pgbaton node enrol` do on real hosts.
 public final class SandboxAuthority {
 
-    /// As the certificates have it.
+    /// The fleet name in the certificates.
     public static final String FLEET = "sandbox";
-    /// Kafka knows the administrator by this name ([io.pgbaton.authority.kafka.KafkaRights]).
+    /// The administrator's Kafka principal name ([io.pgbaton.authority.kafka.KafkaRights]).
     public static final String ADMINISTRATOR = "admin";
 
     private final FleetFolder folder;
@@ -48,12 +48,12 @@ public final class SandboxAuthority {
         try {
             new SandboxAuthority(folder, authority).makeAll(plan);
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot write the fleet's certificates in " + folder.security(), e);
+            throw new UncheckedIOException("Cannot write the fleet's certificates to " + folder.security(), e);
         }
     }
 
     private void makeAll(FleetPlan plan) throws IOException {
-        // where agents and services renew theirs
+        // The URL at which agents and services renew their certificates.
         Files.writeString(
                 folder.authority().resolve("issuer"),
                 plan.failovers().getFirst().url(plan) + "\n");
@@ -92,7 +92,7 @@ public final class SandboxAuthority {
         return credentials.write(identity, hosts, path).path();
     }
 
-    /// A server finds its certificate beside its data directory, wherever that was cloned from.
+    /// Links the credentials next to the data directory, so that the same relative path works on every clone.
     private static void beside(Path home, Path credentials) throws IOException {
         Folders.create(home);
         Files.createSymbolicLink(home.resolve("credentials"), home.relativize(credentials));

@@ -1,4 +1,4 @@
-/// Certificates, rights and logins of a fleet, and by which of them its own tools reach its parts.
+/// Clients for the fleet's services (HTTP) and servers (SQL), with the certificates and credentials that they need.
 @NullMarked
 package io.pgbaton.fleet.access;
 

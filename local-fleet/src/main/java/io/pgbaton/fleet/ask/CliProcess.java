@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/// The real command line, with an operator in front of it.
+/// A running invocation of the `pgbaton` CLI.
 public final class CliProcess {
 
     private final Process process;
@@ -22,7 +22,7 @@ public final class CliProcess {
         this.output = output;
     }
 
-    /// How it ended: with which exit status, and the last line it wrote.
+    /// The exit status and the last line of output.
     public record Ended(int status, String lastLine) {
 
         @Override
@@ -31,7 +31,7 @@ public final class CliProcess {
         }
     }
 
-    /// Starts it with these words, for the fleet that lies in `folder`.
+    /// Starts the CLI with the given arguments for the fleet in `folder`.
     public static CliProcess type(FleetFolder folder, String... words) {
         List<String> command = new ArrayList<>(List.of(folder.cli().toString()));
         command.addAll(List.of(words));
@@ -43,16 +43,16 @@ public final class CliProcess {
                     .start();
             return new CliProcess(process, output);
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot start the command line", e);
+            throw new UncheckedIOException("Cannot start the CLI", e);
         }
     }
 
-    /// One that does not end in time is killed, which is an exception.
+    /// Waits for the process to exit. On timeout, kills it and throws.
     public Ended awaitEnd(Duration patience) {
         try {
             if (!process.waitFor(patience.toMillis(), TimeUnit.MILLISECONDS)) {
                 process.destroyForcibly();
-                throw new FleetException("the console does not end, its last line is: " + lastLine());
+                throw new FleetException("Timed out waiting for the CLI to exit. Last line of output: " + lastLine());
             }
             return new Ended(process.exitValue(), lastLine());
         } catch (InterruptedException e) {
@@ -73,7 +73,7 @@ public final class CliProcess {
                     .reduce((_, last) -> last)
                     .orElse("nothing");
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot read what the console wrote", e);
+            throw new UncheckedIOException("Cannot read the CLI output", e);
         }
     }
 }

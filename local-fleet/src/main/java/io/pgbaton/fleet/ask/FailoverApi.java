@@ -19,7 +19,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/// The failover service, as an operator's tool uses it.
+/// A client for the REST API of the failover service.
 public final class FailoverApi {
 
     private static final Duration ARMING_TIMEOUT = Duration.ofSeconds(90);
@@ -36,7 +36,7 @@ public final class FailoverApi {
         this.http = http;
     }
 
-    /// One instance of several.
+    /// Returns a client for one specific instance.
     public static FailoverApi of(ServiceInstance service, OperatorLogin login) {
         return new FailoverApi(new HttpJson(service.url(login.plan()), login));
     }
@@ -45,12 +45,12 @@ public final class FailoverApi {
 
     private record Ask(String by, boolean dryRun, Request.Wish wish) {}
 
-    /// The partitions this instance decides for.
+    /// Returns the partitions that this instance owns.
     public List<Integer> deciding() {
         return http.get("/api/v1/ownership", Ownership.class).deciding();
     }
 
-    /// What is decided about `cluster`.
+    /// Returns the current view of `cluster`.
     public ClusterView view(String cluster) {
         return http.get("/api/v1/clusters/" + cluster + "/view", ClusterView.class);
     }
@@ -114,12 +114,12 @@ public final class FailoverApi {
                 .isEmpty();
     }
 
-    /// Why the last decisions about `cluster` fell as they did, newest first.
+    /// Returns the explanations of the latest decisions about `cluster`, newest first.
     public List<Explanation> explanations(String cluster) {
         return List.of(http.get("/api/v1/clusters/" + cluster + "/explanations", Explanation[].class));
     }
 
-    /// How many records this instance has not believed since it started, for want of a good signature.
+    /// Returns how many records this instance has rejected for a missing or invalid signature since it started.
     public long refusedRecords() {
         return http.text("/metrics")
                 .lines()
@@ -137,15 +137,15 @@ public final class FailoverApi {
                 "/api/v1/clusters/" + cluster + "/requests", new Ask("sandbox", false, wish), RequestStatus.class);
     }
 
-    /// Asks for a switchover to whom the service chooses, and waits until it is done.
+    /// Requests a switchover to the standby that the service selects, and waits for it to complete.
     public void switchOver(String cluster, Duration patience) {
         RequestStatus asked = ask(cluster, new Request.Switchover(null));
         if (!Deadline.in(patience).await(() -> status(asked).state() != RequestStatus.State.RUNNING)) {
-            throw new FleetException("not within " + patience.toSeconds() + " s: the end of the switchover");
+            throw new FleetException("The switchover did not complete within " + patience.toSeconds() + " s");
         }
         RequestStatus ended = status(asked);
         if (ended.state() != RequestStatus.State.DONE) {
-            throw new FleetException("a switchover " + ended.state() + ": "
+            throw new FleetException("The switchover ended in state " + ended.state() + ": "
                     + ended.steps().stream().map(RequestStatus.Step::text).collect(Collectors.joining("; ")));
         }
     }

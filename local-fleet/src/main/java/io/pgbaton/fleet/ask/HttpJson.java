@@ -16,7 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/// A service's REST interface, with the records of the contracts, as the fleet's administrator.
+/// Calls a service's REST API as the fleet's administrator and maps JSON to the contract records.
 final class HttpJson {
 
     private static final ObjectMapper JSON = JsonCodec.mapper();
@@ -74,7 +74,7 @@ final class HttpJson {
         try {
             return client.send(request.build(), HttpResponse.BodyHandlers.ofString());
         } catch (IOException e) {
-            throw new FleetException(base + " does not answer: " + reasonOf(e), e);
+            throw new FleetException(base + " did not respond: " + reasonOf(e), e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new FleetException("interrupted", e);
@@ -88,12 +88,12 @@ final class HttpJson {
     private String okay(String path, HttpResponse<String> response) {
         if (response.statusCode() / 100 != 2) {
             throw new FleetException(
-                    base + path + " answers " + response.statusCode() + ": " + errorIn(response.body()));
+                    base + path + " returned status " + response.statusCode() + ": " + errorIn(response.body()));
         }
         return response.body();
     }
 
-    /// The services answer errors as `{"error": "one line"}`.
+    /// Services return errors as `{"error": "one line"}`.
     private static String errorIn(String body) {
         try {
             JsonNode error = JSON.readTree(body).path("error");
@@ -111,7 +111,7 @@ final class HttpJson {
         try {
             return parser.parse(body);
         } catch (JsonProcessingException e) {
-            throw new FleetException(base + " answers something unexpected: " + e.getOriginalMessage(), e);
+            throw new FleetException(base + " returned an unexpected response: " + e.getOriginalMessage(), e);
         }
     }
 }

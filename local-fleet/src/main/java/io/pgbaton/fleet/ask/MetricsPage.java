@@ -13,16 +13,16 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/// docs/metrics.md: a table for each program, printed from what it answers at `/metrics`.
+/// Generates the tables of docs/reference/metrics.md, one per component, from the output of `/metrics`.
 public final class MetricsPage {
 
-    private static final Path FILE = Path.of("..", "docs", "metrics.md");
+    private static final Path FILE = Path.of("..", "docs", "reference", "metrics.md");
     private static final String END = "\n\n<!-- end -->";
     private static final Pattern COMMENT = Pattern.compile("# (HELP|TYPE) (pgbaton_\\S+) (.*)");
     private static final Pattern SAMPLE = Pattern.compile("(pgbaton_\\w+)(?:\\{(.*)\\})? .*");
     private static final Pattern LABEL = Pattern.compile("(\\w+)=\"(?:[^\"\\\\]|\\\\.)*\"");
     private static final Pattern PART = Pattern.compile("_(bucket|sum|count)$");
-    /// Every service and agent has these: the page says so once.
+    /// Metrics that every service and agent exports. The reference lists them once.
     private static final Set<String> OF_ALL =
             Set.of("pgbaton_signatures_refused_total", "pgbaton_logins_refused_total");
 
@@ -46,8 +46,8 @@ public final class MetricsPage {
         }
     }
 
-    /// What the page lacks of `metrics` or has otherwise in `section`; empty when it is as it should be. With
-    /// `-Dpgbaton.docs.write=true` the section is written anew.
+    /// Compares `section` of the reference with `metrics`, and returns a description of the mismatch, if any. With
+    /// `-Dpgbaton.docs.write=true`, regenerates the section instead.
     public static Optional<String> difference(String section, String metrics) {
         try {
             String text = Files.readString(FILE);
@@ -61,14 +61,14 @@ public final class MetricsPage {
             }
             return text.substring(from, to).equals(table)
                     ? Optional.empty()
-                    : Optional.of(section + " in docs/metrics.md (-Dpgbaton.docs.write=true writes it anew) would be\n"
+                    : Optional.of(section + " in docs/reference/metrics.md is out of date (regenerate it with -Dpgbaton.docs.write=true). Expected:\n"
                             + table);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    /// Every name that stands in the page's tables.
+    /// Returns every metric name in the reference tables.
     public static Set<String> names() {
         try {
             return Pattern.compile("(?m)^\\| `(\\w+)` \\|")

@@ -10,8 +10,8 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Reads `/metrics` as strictly as `promtool check metrics` does: Prometheus's text format 0.0.4 and the rules for
-/// names.
+/// Validates `/metrics` output as strictly as `promtool check metrics`: Prometheus text format 0.0.4 and the naming
+/// conventions.
 public final class MetricsText {
 
     private static final Pattern COMMENT = Pattern.compile("# (HELP|TYPE) ([a-zA-Z_:][a-zA-Z0-9_:]*) ?(.*)");
@@ -31,7 +31,7 @@ public final class MetricsText {
 
     private MetricsText() {}
 
-    /// What is wrong with it, a line each; empty when a scraper and `promtool` have nothing to say.
+    /// Returns one line per violation.
     public static List<String> problems(String body) {
         MetricsText read = new MetricsText();
         if (!body.endsWith("\n")) {
@@ -49,13 +49,13 @@ public final class MetricsText {
         }
         Matcher comment = COMMENT.matcher(line);
         if (!comment.matches()) {
-            problems.add("no HELP or TYPE: " + line);
+            problems.add("invalid HELP or TYPE line: " + line);
             return;
         }
         String name = comment.group(2);
         Map<String, String> kind = comment.group(1).equals("HELP") ? helps : types;
         if (kind.put(name, comment.group(3)) != null) {
-            problems.add("a second " + comment.group(1) + " of " + name);
+            problems.add("duplicate " + comment.group(1) + " for " + name);
         }
         open(name);
     }
@@ -63,7 +63,7 @@ public final class MetricsText {
     private void sample(String line) {
         Matcher sample = SAMPLE.matcher(line);
         if (!sample.matches()) {
-            problems.add("no sample: " + line);
+            problems.add("invalid sample: " + line);
             return;
         }
         String name = sample.group(1);
@@ -73,24 +73,24 @@ public final class MetricsText {
         }
         open(family);
         if (!series.add(name + sample.group(2))) {
-            problems.add("twice: " + line);
+            problems.add("duplicate series: " + line);
         }
     }
 
-    /// All lines of a family stand together.
+    /// All lines of a metric family must be contiguous.
     private void open(String family) {
         if (!family.equals(current)) {
             if (!current.isEmpty()) {
                 closed.add(current);
             }
             if (closed.contains(family)) {
-                problems.add("lines of " + family + " do not stand together");
+                problems.add("lines of " + family + " are not contiguous");
             }
             current = family;
         }
     }
 
-    /// Of histograms and summaries.
+    /// Strips the suffix of a histogram or summary series.
     private String family(String name) {
         return PARTS.stream()
                 .filter(name::endsWith)
@@ -108,10 +108,10 @@ public final class MetricsText {
             problems.add(name + " is a counter and does not end with _total");
         }
         if (!type.equals("counter") && name.endsWith("_total")) {
-            problems.add(name + " ends with _total and is no counter");
+            problems.add(name + " ends with _total but is not a counter");
         }
         if (PARTS.stream().anyMatch(name::endsWith)) {
-            problems.add(name + " ends like a part of a histogram");
+            problems.add(name + " ends with a histogram suffix");
         }
         if (!name.equals(name.toLowerCase(Locale.ROOT))) {
             problems.add(name + " is in camelCase");

@@ -7,7 +7,7 @@ import io.pgbaton.fleet.plan.ServiceKind;
 import java.util.List;
 import java.util.Map;
 
-/// The monitor service.
+/// A client for the REST API of the monitor service.
 public final class MonitorApi {
 
     private final HttpJson http;
@@ -22,7 +22,7 @@ public final class MonitorApi {
 
     private record Lent(String code) {}
 
-    /// What stands behind the # of a link that logs a browser in, once.
+    /// Returns a single-use code for the fragment of a browser login link.
     public String loginCode() {
         return http.post("/api/v1/session/link", Map.of(), Lent.class).code();
     }

@@ -17,7 +17,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
-/// A Prometheus that scrapes one program every two seconds (package prometheus).
+/// A Prometheus server that scrapes one target every two seconds. Requires the `prometheus` package.
 public final class PrometheusServer implements AutoCloseable {
 
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -28,7 +28,7 @@ public final class PrometheusServer implements AutoCloseable {
     private final Process process;
     private final HttpClient http = HttpClient.newHttpClient();
 
-    /// `target` is the program's host and port.
+    /// Starts the server. `target` is the host and port to scrape.
     public PrometheusServer(String target) {
         try {
             Path settings = Files.writeString(folder.resolve("prometheus.yml"), """
@@ -45,11 +45,11 @@ public final class PrometheusServer implements AutoCloseable {
                     .redirectOutput(folder.resolve("log").toFile())
                     .start();
         } catch (IOException e) {
-            throw new FleetException("cannot start prometheus: " + e.getMessage(), e);
+            throw new FleetException("Cannot start prometheus: " + e.getMessage(), e);
         }
     }
 
-    /// The answer's `data.result`. What Prometheus does not understand is an exception that quotes it.
+    /// Runs a query and returns `data.result`. Throws with the error from Prometheus if the query is invalid.
     public JsonNode query(String expression) {
         URI question = URI.create("http://127.0.0.1:" + port + "/api/v1/query?query="
                 + URLEncoder.encode(expression, StandardCharsets.UTF_8));
@@ -61,7 +61,7 @@ public final class PrometheusServer implements AutoCloseable {
             }
             return JSON.readTree(answer.body()).at("/data/result");
         } catch (IOException e) {
-            throw new FleetException("Prometheus does not answer: " + e.getMessage(), e);
+            throw new FleetException("Prometheus did not respond: " + e.getMessage(), e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new FleetException("interrupted", e);

@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// Prometheus's own judge of metrics and rules (package prometheus).
+/// Runs `promtool` to check metrics and rules. Requires the `prometheus` package.
 public final class Promtool {
 
     private static final Duration PATIENCE = Duration.ofMinutes(1);
@@ -22,13 +22,13 @@ public final class Promtool {
         return isInstalled("promtool");
     }
 
-    /// Whether the PATH has `program`, which is Prometheus's.
+    /// Whether the Prometheus executable `program` is on the PATH.
     public static boolean isInstalled(String program) {
         return Stream.of(System.getenv("PATH").split(File.pathSeparator, -1))
                 .anyMatch(folder -> Files.isExecutable(Path.of(folder, program)));
     }
 
-    /// What is wrong with a page of metrics, a line each: by [MetricsText], and by promtool where it is installed.
+    /// Returns one line per violation in `metrics`, found by [MetricsText] and, if it is installed, by promtool.
     public static List<String> problems(String metrics) {
         List<String> problems = new ArrayList<>(MetricsText.problems(metrics));
         if (isInstalled()) {

@@ -7,7 +7,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 
-/// Whether a program is ready to be used.
+/// Checks whether a component is ready.
 public final class ReadinessProbe {
 
     private final HttpJson http;
@@ -16,12 +16,12 @@ public final class ReadinessProbe {
         this.http = new HttpJson(service.url(login.plan()), login);
     }
 
-    /// Whether the service says of itself that it is ready.
+    /// Whether the service's readiness endpoint reports that it is ready.
     public boolean holds() {
         return http.answersOk("/q/health/ready");
     }
 
-    /// Whether anybody listens on `port`.
+    /// Whether a process is listening on `port`.
     public static boolean listens(int port) {
         try (Socket socket = new Socket()) {
             socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 500);

@@ -1,7 +1,7 @@
 package io.pgbaton.fleet.ask;
 
-/// What a server says of itself at one moment. `attached` counts the standbys that stream from it; `receiving` says
-/// whether it streams from somebody.
+/// The state of a server at one moment. `attached` is the number of standbys streaming from it, and `receiving` is
+/// whether it is streaming from an upstream node.
 public record ServerSnapshot(boolean inRecovery, int timeline, String lsn, int attached, boolean receiving) {
 
     public boolean isPrimary() {

@@ -19,8 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
 
-/// The PostgreSQL servers themselves, asked over SQL: what a program of the fleet says about them is never taken
-/// for proof.
+/// Queries the PostgreSQL servers directly over SQL, so that checks do not depend on what pgbaton reports.
 public final class Servers {
 
     private static final Duration CONNECT_PATIENCE = Duration.ofMillis(200);
@@ -45,13 +44,13 @@ public final class Servers {
         this(login, CONNECT_PATIENCE);
     }
 
-    /// With another patience than 200 ms for a server to take a connection; for its answers a second more.
+    /// Uses a connect timeout other than the default 200 ms. The query timeout is one second longer.
     public Servers(OperatorLogin login, Duration patience) {
         this.login = login;
         this.patience = patience;
     }
 
-    /// Empty when it does not answer.
+    /// Returns the server's state, or empty if it does not respond.
     public Optional<ServerSnapshot> look(NodePlan node) {
         try (Connection connection = connect(node, Secrets.SUPERUSER, "postgres");
                 Statement statement = connection.createStatement();
@@ -65,18 +64,19 @@ public final class Servers {
         }
     }
 
-    /// The node that accepts writes; should there be two, the first.
+    /// Returns the node that accepts writes, or the first one if there are several.
     public Optional<NodePlan> primaryOf(ClusterPlan cluster) {
         return cluster.nodes().stream()
                 .filter(node -> look(node).filter(ServerSnapshot::isPrimary).isPresent())
                 .findFirst();
     }
 
-    /// The same of a cluster that cannot be without one here: a busy machine may miss a look or two.
+    /// Returns the primary of a cluster that must have one. Retries, because a query can time out on a busy
+    /// machine.
     public NodePlan requirePrimary(ClusterPlan cluster) {
         return Deadline.in(PRIMARY_PATIENCE)
                 .awaitFound(() -> primaryOf(cluster))
-                .orElseThrow(() -> new FleetException("cluster " + cluster.name() + " has no primary, not within "
+                .orElseThrow(() -> new FleetException("Cluster " + cluster.name() + " has no primary after "
                         + PRIMARY_PATIENCE.toSeconds() + " s"));
     }
 
@@ -89,7 +89,7 @@ public final class Servers {
                 .isPresent();
     }
 
-    /// Runs each statement by itself, as the superuser. For what may take longer than a look.
+    /// Runs each statement separately as the superuser, with a timeout of 60 s.
     public void execute(NodePlan node, String database, List<String> statements) {
         Properties properties = credentials(Secrets.SUPERUSER);
         properties.setProperty("socketTimeout", "60");
@@ -99,12 +99,12 @@ public final class Servers {
                 statement.execute(sql);
             }
         } catch (SQLException e) {
-            throw new FleetException(node.label() + " refuses: " + e.getMessage(), e);
+            throw new FleetException(node.label() + " failed to run a statement: " + e.getMessage(), e);
         }
     }
 
-    /// `user` is one of the fleet's two roles. A server that does not even take the connection is given up after
-    /// 200 ms, one that does not answer after a second.
+    /// Connects as `user`, one of the fleet's two roles. By default, the TCP connection times out after 200 ms and
+    /// a response after one second.
     public Connection connect(NodePlan node, String user, String database) throws SQLException {
         probe(node);
         Properties properties = credentials(user);
@@ -121,12 +121,12 @@ public final class Servers {
         return properties;
     }
 
-    /// The driver's own connect timeout counts in seconds.
+    /// Tests the TCP connection first, because the driver's connect timeout has a resolution of one second.
     private void probe(NodePlan node) throws SQLException {
         try (Socket socket = new Socket()) {
             socket.connect(new InetSocketAddress(node.host(), node.postgresPort()), (int) patience.toMillis());
         } catch (IOException e) {
-            throw new SQLException(node.label() + " takes no connection: " + e.getMessage(), "08001", e);
+            throw new SQLException(node.label() + " does not accept connections: " + e.getMessage(), "08001", e);
         }
     }
 }

@@ -1,4 +1,4 @@
-/// Asking the fleet: the services over HTTP, the servers over SQL.
+/// Clients for the fleet's services (HTTP) and servers (SQL), with the certificates and credentials that they need.
 @NullMarked
 package io.pgbaton.fleet.ask;
 

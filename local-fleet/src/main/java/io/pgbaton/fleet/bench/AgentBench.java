@@ -19,20 +19,20 @@ import picocli.CommandLine.Option;
 
 @Command(
         name = "agent",
-        description = "What each agent costs its host: resident memory, and processor time over a while.",
+        description = "Measures the resident memory and CPU usage of each agent.",
         mixinStandardHelpOptions = true)
 final class AgentBench implements Runnable {
 
     @Mixin
     private BenchSetup bench = new BenchSetup();
 
-    @Option(names = "--seconds", paramLabel = "N", description = "how long to look (default: ${DEFAULT-VALUE})")
+    @Option(names = "--seconds", paramLabel = "N", description = "measurement duration (default: ${DEFAULT-VALUE})")
     private int seconds = 30;
 
     @Option(
             names = "--settle",
             paramLabel = "N",
-            description = "seconds before that: what starting costs is over then (default: ${DEFAULT-VALUE})")
+            description = "warm-up seconds, which exclude startup costs (default: ${DEFAULT-VALUE})")
     private int settle = 60;
 
     @Override
@@ -48,7 +48,7 @@ final class AgentBench implements Runnable {
         Deadline.in(Duration.ofSeconds(settle)).await(() -> false);
         Map<String, ProcessUsage> before = usages(agents);
         long begin = System.nanoTime();
-        // nothing to wait for: only time has to pass
+        // Wait for the measurement period to elapse.
         Deadline.in(Duration.ofSeconds(seconds)).await(() -> false);
         double passed = (System.nanoTime() - begin) / 1e9;
         Map<String, ProcessUsage> after = usages(agents);
@@ -56,14 +56,14 @@ final class AgentBench implements Runnable {
         after.forEach((label, usage) -> {
             double busy = usage.cpuSeconds() - before.getOrDefault(label, usage).cpuSeconds();
             figures.add(new Measurement("agent of " + label + ": resident", usage.residentMib(), "MiB", "under 110"));
-            figures.add(new Measurement("agent of " + label + ": processor", 100 * busy / passed, "%", "under 2"));
+            figures.add(new Measurement("agent of " + label + ": CPU", 100 * busy / passed, "%", "under 2"));
         });
         return figures;
     }
 
     private static Map<String, ProcessUsage> usages(Map<String, ProcessId> agents) {
         if (agents.isEmpty()) {
-            throw new FleetException("no agent is running");
+            throw new FleetException("No agent is running");
         }
         Map<String, ProcessUsage> usages = new LinkedHashMap<>();
         agents.forEach((label, agent) -> usages.put(label, ProcessUsage.of(agent)));

@@ -30,19 +30,19 @@ import picocli.CommandLine.Option;
 @Command(
         name = "chaos",
         description = {
-            "Breaks servers, hosts, the network and Kafka, and shows what clients saw. Every part has a network namespace of"
-                    + " its own; needs root, and touches nothing outside them.",
+            "Injects server, host, network and Kafka faults, and reports the effect on clients. Each component runs in"
+                    + " a dedicated network namespace. Requires root, and changes nothing outside those namespaces.",
             "The outage scenarios lose a zone, Kafka or all power in a fleet with three brokers, two failover services"
                     + " and three clusters: orders (three nodes), billing (two nodes and a witness) and stock (one node).",
-            "Then everybody who gets at the bus forges what he can, on a fleet of this host's own network."
+            "The security scenarios send forged Kafka records to a fleet on the host's loopback network."
         },
         mixinStandardHelpOptions = true)
 final class ChaosBench implements Runnable {
 
-    @Option(names = "--only", paramLabel = "SCENARIO", split = ",", description = "these scenarios (default: all)")
+    @Option(names = "--only", paramLabel = "SCENARIO", split = ",", description = "run only these scenarios (default: all)")
     private List<String> only = List.of();
 
-    @Option(names = "--bad-day", description = "the mistakes of operators alone")
+    @Option(names = "--bad-day", description = "run only the operator mistake scenarios")
     private boolean badDay;
 
     @Option(names = "--outages", description = "run only the outage scenarios")
@@ -67,28 +67,28 @@ final class ChaosBench implements Runnable {
             description = "unpacked older distribution for the scenario rolling-upgrade")
     private @Nullable Path upgradeFrom;
 
-    @Option(names = "--list", description = "name the scenarios and end")
+    @Option(names = "--list", description = "list the scenarios and exit")
     private boolean list;
 
-    @Option(names = "--repeat", paramLabel = "N", description = "play each N times (default: ${DEFAULT-VALUE})")
+    @Option(names = "--repeat", paramLabel = "N", description = "run each scenario N times (default: ${DEFAULT-VALUE})")
     private int repeat = 1;
 
-    @Option(names = "--short", description = "seconds instead of minutes where only time has to pass")
+    @Option(names = "--short", description = "shorten idle waits from minutes to seconds")
     private boolean shortened;
 
-    @Option(names = "--agent", paramLabel = "LINE", description = "a line of every agent's configuration: lease=1s")
+    @Option(names = "--agent", paramLabel = "LINE", description = "add a configuration line to every agent, such as lease=1s")
     private List<String> agent = List.of();
 
-    @Option(names = "--insecure", description = "fleets without certificates, signatures and TLS")
+    @Option(names = "--insecure", description = "disable certificates, signatures and TLS")
     private boolean insecure;
 
     @Option(
             names = "--logs",
             paramLabel = "DIR",
-            description = "where to put the logs of a fleet that failed or was late")
+            description = "directory for the logs of scenarios that fail or miss a time target")
     private @Nullable Path logs;
 
-    @Option(names = "--json", description = "print one JSON list and nothing else to standard output")
+    @Option(names = "--json", description = "print only a JSON array to standard output")
     private boolean json;
 
     @Override
@@ -126,11 +126,11 @@ final class ChaosBench implements Runnable {
             terminal.table(ChaosTable.rows(outcomes));
         }
         if (outcomes.stream().anyMatch(outcome -> !outcome.broken().isEmpty())) {
-            throw new FleetException("not everything held: see the table");
+            throw new FleetException("Some checks failed. See the table for details.");
         }
     }
 
-    /// They are about what an insecure fleet does not have.
+    /// These scenarios test security features, so an insecure fleet skips them by default.
     private List<HostileScene> hostileScenes() {
         return HostileSuite.scenes().stream()
                 .filter(scene -> only.isEmpty() ? !badDay && !outagesOnly && !insecure : only.contains(scene.name()))

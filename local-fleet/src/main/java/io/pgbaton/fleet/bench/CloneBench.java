@@ -25,15 +25,15 @@ import picocli.CommandLine.Option;
 
 @picocli.CommandLine.Command(
         name = "clone",
-        description = "How long pgbaton standby clone takes, from the command to a standby that streams, beside a bare"
-                + " pg_basebackup of the same primary into a directory beside the standby's. They take turns.",
+        description = "Measures pgbaton standby clone, from the command until the standby is streaming, and compares it"
+                + " with a plain pg_basebackup of the same primary. The two run in alternating order.",
         mixinStandardHelpOptions = true)
 final class CloneBench implements Runnable {
 
     private static final Duration PATIENCE = Duration.ofMinutes(9);
     private static final Duration WHOLE_PATIENCE = Duration.ofMinutes(3);
 
-    /// The service may not have heard yet that the data directory is empty, and refuses.
+    /// How long to retry. The service rejects the clone until it learns that the data directory is empty.
     private static final Duration TAKEN_UP = Duration.ofSeconds(30);
 
     private static final int ROWS_OF_A_MEGABYTE = 1024;
@@ -45,7 +45,7 @@ final class CloneBench implements Runnable {
     @Option(
             names = "--size",
             paramLabel = "MB",
-            description = "how large the database is made, in megabytes (default: ${DEFAULT-VALUE})")
+            description = "database size in megabytes (default: ${DEFAULT-VALUE})")
     private int megabytes = 2048;
 
     @Option(names = "--rounds", paramLabel = "N", description = "copies of each kind (default: ${DEFAULT-VALUE})")
@@ -54,7 +54,7 @@ final class CloneBench implements Runnable {
     @Override
     public void run() {
         if (rounds < 1 || megabytes < 1) {
-            throw new FleetException("--rounds " + rounds + ", --size " + megabytes + ": each is 1 or more");
+            throw new FleetException("Invalid --rounds " + rounds + " or --size " + megabytes + ": both must be at least 1");
         }
         bench.measure(this::measure);
     }
@@ -65,14 +65,14 @@ final class CloneBench implements Runnable {
         NodePlan standby = cluster.nodes().stream()
                 .filter(node -> !node.equals(primary))
                 .findFirst()
-                .orElseThrow(() -> new FleetException("cluster " + cluster.name() + " has no standby"));
+                .orElseThrow(() -> new FleetException("Cluster " + cluster.name() + " has no standby"));
         fill(fleet, primary);
         try {
             awaitWhole(fleet, cluster);
             List<Double> bare = new ArrayList<>();
             List<Double> cloned = new ArrayList<>();
             for (int round = 1; round <= rounds; round++) {
-                // whoever is first finds more of the disk's cache dirty
+                // Alternate the order, because the first copy finds more dirty pages in the disk cache.
                 boolean bareFirst = round % 2 == 1;
                 if (bareFirst) {
                     bare.add(bareCopy(fleet, primary, standby));
@@ -89,13 +89,13 @@ final class CloneBench implements Runnable {
             return List.of(
                     new Measurement("pg_basebackup", Median.ofFractions(bare), "s", ""),
                     new Measurement("standby clone", Median.ofFractions(cloned), "s", ""),
-                    new Measurement("standby clone to pg_basebackup", ratio, "", "1.1"));
+                    new Measurement("standby clone / pg_basebackup", ratio, "", "1.1"));
         } finally {
             fleet.servers().execute(primary, Secrets.APP, List.of("DROP TABLE bench_clone"));
         }
     }
 
-    /// In pieces: no statement of the sandbox takes more than a minute.
+    /// Inserts in batches, because sandbox statements time out after a minute.
     private void fill(Fleet fleet, NodePlan primary) {
         List<String> statements = new ArrayList<>(List.of("CREATE TABLE bench_clone (n bigint, filling text)"));
         for (int done = 0; done < megabytes; done += MEGABYTES_AT_ONCE) {
@@ -103,11 +103,11 @@ final class CloneBench implements Runnable {
             statements.add(rows(done * ROWS_OF_A_MEGABYTE, end * ROWS_OF_A_MEGABYTE));
         }
         statements.add("CHECKPOINT");
-        BenchSetup.aside().say("filling " + primary.label() + " with " + megabytes + " MB");
+        BenchSetup.aside().say("Filling " + primary.label() + " with " + megabytes + " MB");
         fleet.servers().execute(primary, Secrets.APP, statements);
     }
 
-    /// Each takes 1 kB of the table.
+    /// Each row takes 1 kB in the table.
     private static String rows(int after, int last) {
         return """
                 INSERT INTO bench_clone
@@ -116,7 +116,8 @@ final class CloneBench implements Runnable {
                 """.formatted(after + 1, last);
     }
 
-    /// In seconds. As the agent calls it, and by the servers' user, so that both write the same way.
+    /// Returns the seconds that pg_basebackup takes. Uses the agent's options and the server's OS user, so that the
+    /// comparison is fair.
     private static double bareCopy(Fleet fleet, NodePlan primary, NodePlan beside) {
         SandboxDataDirectory data = fleet.data(beside);
         Path copy = data.path().resolveSibling("bare-copy");
@@ -142,7 +143,7 @@ final class CloneBench implements Runnable {
         }
     }
 
-    /// In seconds, of a node whose data directory is empty.
+    /// Empties the standby's data directory and returns the seconds that the clone takes.
     private static double clone(Fleet fleet, ClusterPlan cluster, NodePlan standby) {
         empty(fleet, standby);
         Deadline takenUp = Deadline.in(TAKEN_UP);
@@ -163,7 +164,7 @@ final class CloneBench implements Runnable {
                 return took;
             }
             if (takenUp.passed()) {
-                throw new FleetException("standby clone of " + standby.label() + ": " + ended);
+                throw new FleetException("Failed to clone " + standby.label() + ": " + ended);
             }
         }
     }
@@ -171,10 +172,10 @@ final class CloneBench implements Runnable {
     private static void empty(Fleet fleet, NodePlan standby) {
         Host host = fleet.host(standby);
         host.kill(FaultTarget.HOST);
-        await("the end of " + standby.label(), () -> !host.serverRuns() && !host.agentRuns());
+        await(standby.label() + " to stop", () -> !host.serverRuns() && !host.agentRuns());
         Folders.delete(fleet.data(standby).path());
         host.start();
-        await("an agent of " + standby.label(), host::agentRuns);
+        await("the agent of " + standby.label() + " to start", host::agentRuns);
     }
 
     private static void awaitWhole(Fleet fleet, ClusterPlan cluster) {
@@ -183,7 +184,7 @@ final class CloneBench implements Runnable {
 
     private static void await(String what, BooleanSupplier condition) {
         if (!Deadline.in(WHOLE_PATIENCE).await(condition)) {
-            throw new FleetException("not within " + WHOLE_PATIENCE.toSeconds() + " s: " + what);
+            throw new FleetException("Timed out after " + WHOLE_PATIENCE.toSeconds() + " s waiting for " + what);
         }
     }
 

@@ -19,8 +19,8 @@ import picocli.CommandLine.Option;
 
 @picocli.CommandLine.Command(
         name = "copy",
-        description = "How fast the monitor writes samples into a PostgreSQL of its own, from the bytes as Kafka hands"
-                + " them over to the commit, beside a bare COPY of the same rows. Needs no fleet.",
+        description = "Measures how fast the monitor writes samples to a dedicated PostgreSQL server, from Kafka record"
+                + " bytes to commit, compared with a plain COPY of the same rows. Does not require a fleet.",
         mixinStandardHelpOptions = true)
 final class CopyBench implements Runnable {
 
@@ -35,7 +35,7 @@ final class CopyBench implements Runnable {
     @Option(
             names = "--seconds",
             paramLabel = "N",
-            description = "how long it writes on afterwards, to see its memory (default: ${DEFAULT-VALUE})")
+            description = "how long to continue writing to measure memory usage (default: ${DEFAULT-VALUE})")
     private int seconds = 180;
 
     @Override
@@ -66,7 +66,7 @@ final class CopyBench implements Runnable {
         }
     }
 
-    /// The last line is the result; libraries may have talked before.
+    /// Parses the last line of the output. Libraries may have logged earlier lines.
     private static List<Measurement> figures(String output) {
         try {
             JsonNode result = JsonCodec.mapper()
@@ -76,19 +76,19 @@ final class CopyBench implements Runnable {
                             "bare COPY", result.path("bareCopyRowsPerSecond").asDouble(), "rows/s", ""),
                     new Measurement(
                             "history", result.path("historyRowsPerSecond").asDouble(), "rows/s", "50,000"),
-                    new Measurement("history to bare COPY", result.path("ratio").asDouble(), "", "0.5"),
+                    new Measurement("history / bare COPY", result.path("ratio").asDouble(), "", "0.5"),
                     new Measurement(
-                            "heap in use at first",
+                            "heap used at start",
                             result.path("firstHeapBytes").asDouble() / (1 << 20),
                             "MiB",
                             ""),
                     new Measurement(
-                            "heap in use at last",
+                            "heap used at end",
                             result.path("lastHeapBytes").asDouble() / (1 << 20),
                             "MiB",
-                            "the same"));
+                            "no growth"));
         } catch (JsonProcessingException e) {
-            throw new FleetException("the bench printed no result: " + output, e);
+            throw new FleetException("The benchmark printed no result: " + output, e);
         }
     }
 }

@@ -35,23 +35,22 @@ import picocli.CommandLine.Option;
 
 @Command(
         name = "failover",
-        description = "How long a client that writes 500 rows a second cannot write, one row a fault: the median of"
-                + " all rounds. Every part has a host of its own, as in ./bench chaos; without root only a killed"
-                + " postmaster and a lost host are measured, on the sandbox.",
+        description = "Measures the write downtime of a client that writes 500 rows per second, as the median of all"
+                + " rounds for each fault. Each component runs on a simulated host, as in ./bench chaos. Without root,"
+                + " only a postmaster crash and a host loss are measured, on the sandbox.",
         footer = {
             "",
-            "--short lets less time pass where only time has to: all of Kafka is gone for 12 s instead of 5 minutes,",
-            "the primary's host is cut off for 8 s longer than its failover takes instead of 60 s, the agent is frozen",
-            "for 8 s instead of 30 s, or dead for 8 s instead of 20 s.",
+            "--short shortens idle waits: Kafka is down for 12 s instead of 5 minutes, the primary's host is isolated"
+                    + " until 8 s after the failover instead of for 60 s, and the agent is frozen for 8 s instead of 30 s"
+                    + " or down for 8 s instead of 20 s.",
             "",
-            "--both plays a killed postmaster and a lost host on a secured fleet and on one that is not, and says what",
-            "certificates, signatures and TLS cost.",
+            "--both runs a postmaster crash and a host loss on a secured and an insecure fleet, and reports the overhead"
+                    + " of certificates, signatures and TLS.",
             "",
-            "--cold brings a fleet up for every round and kind (postmaster killed, switchover, host lost), with a"
-                    + " client that writes every 10 ms, and compares the first fault of its fresh processes with the"
-                    + " fifth, and with what PostgreSQL alone takes from pg_promote to the first write. Then it kills"
-                    + " the primary's agent 20 times while 8 processes keep the host busy, and counts the failovers:"
-                    + " there should be none."
+            "--cold starts a new fleet for each round and fault (postmaster crash, switchover, host loss), with a client"
+                    + " that writes every 10 ms. It compares the first fault after startup with the fifth, and with the"
+                    + " time that PostgreSQL alone needs from pg_promote to the first write. It then kills the primary's"
+                    + " agent 20 times while 8 processes load the host, and counts the failovers. None is expected."
         },
         mixinStandardHelpOptions = true)
 final class FailoverBench implements Runnable {
@@ -64,25 +63,25 @@ final class FailoverBench implements Runnable {
     @Mixin
     private SecurityKinds kinds = new SecurityKinds();
 
-    @Option(names = "--rounds", paramLabel = "N", description = "of each kind (default: ${DEFAULT-VALUE})")
+    @Option(names = "--rounds", paramLabel = "N", description = "rounds per fault (default: ${DEFAULT-VALUE})")
     private int rounds = 5;
 
-    @Option(names = "--short", description = "seconds instead of minutes where only time has to pass")
+    @Option(names = "--short", description = "shorten idle waits from minutes to seconds")
     private boolean shortened;
 
-    @Option(names = "--cold", description = "the first fault of fresh processes beside the fifth of the same fleet")
+    @Option(names = "--cold", description = "compare the first fault after startup with the fifth")
     private boolean cold;
 
     @Option(
             names = "--settle",
             paramLabel = "SECONDS",
-            description = "with --cold: how long a fleet is whole before its first fault (default: ${DEFAULT-VALUE})")
+            description = "with --cold: how long the fleet is healthy before the first fault (default: ${DEFAULT-VALUE})")
     private int settle = 8;
 
     @Option(names = "--only", paramLabel = "FAULT", description = "with --cold: ${COMPLETION-CANDIDATES}")
     private List<ColdFault> only = List.of(ColdFault.values());
 
-    @Option(names = "--logs", paramLabel = "FOLDER", description = "with --cold: keep every program's log there")
+    @Option(names = "--logs", paramLabel = "DIR", description = "with --cold: save all log files in this directory")
     private @Nullable Path logs;
 
     @Override
@@ -95,7 +94,7 @@ final class FailoverBench implements Runnable {
     }
 
     private void onTheSandbox(String missing) {
-        BenchSetup.aside().say("only the sandbox is measured: " + missing);
+        BenchSetup.aside().say("Measuring only on the sandbox: " + missing);
         if (kinds.areCompared()) {
             List<Measurement> without = bench.with(false, this::measure);
             List<Measurement> with = bench.with(true, this::measure);
@@ -165,7 +164,7 @@ final class FailoverBench implements Runnable {
         List<Long> back = new ArrayList<>();
         try (Writer writer = Writer.start(cluster, fleet.servers())) {
             if (!Deadline.in(PATIENCE).await(() -> writer.acknowledged() > 100)) {
-                throw new FleetException("the client cannot write");
+                throw new FleetException("The client cannot write");
             }
             DemoFailures failures = new DemoFailures(fleet, cluster, writer, Clock.systemUTC());
             for (int round = 0; round < rounds; round++) {
@@ -178,13 +177,13 @@ final class FailoverBench implements Runnable {
         }
         List<Measurement> figures =
                 new ArrayList<>(figures("postmaster killed: write gap", crash, "median under 1000 ms"));
-        figures.addAll(figures("host lost: write gap", host, "under the lease and 2 s: 5000 ms"));
-        figures.addAll(figures("old primary's way back", back, "under 15000 ms"));
+        figures.addAll(figures("host lost: write gap", host, "under lease + 2 s: 5000 ms"));
+        figures.addAll(figures("old primary rejoin time", back, "under 15000 ms"));
         return figures;
     }
 
     private static FailureReport heard(FailureReport failure) {
-        System.err.println(failure.title() + ": a gap of " + failure.gapMillis() + " ms");
+        System.err.println(failure.title() + ": write gap of " + failure.gapMillis() + " ms");
         return failure;
     }
 

@@ -38,8 +38,8 @@ import picocli.CommandLine.Option;
 @Command(
         name = "fleet",
         description =
-                "How a monitor keeps up with many clusters of three nodes that speak once a second, on a broker and a"
-                        + " database of their own. The clusters are simulated: they say what real ones say. Needs no fleet.",
+                "Measures the monitor under the load of many simulated three-node clusters that send heartbeats every"
+                        + " second. Starts a dedicated broker and history database. Does not require a fleet.",
         mixinStandardHelpOptions = true)
 final class FleetBench implements Runnable {
 
@@ -54,31 +54,31 @@ final class FleetBench implements Runnable {
     @Mixin
     private BenchSetup bench = new BenchSetup();
 
-    @Option(names = "--clusters", paramLabel = "N", description = "how many (default: ${DEFAULT-VALUE})")
+    @Option(names = "--clusters", paramLabel = "N", description = "number of clusters (default: ${DEFAULT-VALUE})")
     private int clusters = 1_000;
 
-    @Option(names = "--seconds", paramLabel = "N", description = "how long to look (default: ${DEFAULT-VALUE})")
+    @Option(names = "--seconds", paramLabel = "N", description = "measurement duration (default: ${DEFAULT-VALUE})")
     private int seconds = 60;
 
     @Option(
             names = "--settle",
             paramLabel = "N",
-            description = "seconds before that, for the monitor to come up to speed (default: ${DEFAULT-VALUE})")
+            description = "warm-up seconds for the monitor (default: ${DEFAULT-VALUE})")
     private int settle = 45;
 
     @Option(
             names = "--heap",
             paramLabel = "SIZE",
-            description = "the monitor's, as Java writes it (default: ${DEFAULT-VALUE})")
+            description = "maximum heap of the monitor, in -Xmx syntax (default: ${DEFAULT-VALUE})")
     private String heap = "1g";
 
-    @Option(names = "--java-options", paramLabel = "OPTIONS", description = "more options for the monitor's JVM")
+    @Option(names = "--java-options", paramLabel = "OPTIONS", description = "additional options for the monitor's JVM")
     private String options = "";
 
     @Option(
             names = "--database-away",
             paramLabel = "SECONDS",
-            description = "afterwards stop the database for so long, and see how fast the history catches up")
+            description = "then stop the history database for this long, and measure how fast it catches up")
     private int away;
 
     @Override
@@ -104,12 +104,13 @@ final class FleetBench implements Runnable {
             }
             bench.show(figures);
             if (figures.stream().anyMatch(figure -> figure.what().equals(BEHIND))) {
-                throw new FleetException("the history has not caught up in as long as its database was away");
+                throw new FleetException("The history database did not catch up within the duration of its outage");
             }
         }
     }
 
-    /// In a process of their own, which takes what the others leave of the processor: real nodes are on other hosts.
+    /// Runs the simulated clusters in a separate low-priority process, because real nodes use the CPUs of other
+    /// hosts.
     private Process speakers(String bootstrapServers) {
         try {
             return new ProcessBuilder(
@@ -129,7 +130,7 @@ final class FleetBench implements Runnable {
                     .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                     .start();
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot start the simulated fleet", e);
+            throw new UncheckedIOException("Cannot start the simulated fleet", e);
         }
     }
 
@@ -148,10 +149,10 @@ final class FleetBench implements Runnable {
         double passed = (System.nanoTime() - begin) / 1e9;
         List<Measurement> figures = new ArrayList<>();
         figures.add(new Measurement(
-                "heartbeats stored", (newest.heartbeatsStored() - heartbeats) / passed, "a second", 3 * clusters + ""));
-        figures.add(new Measurement("age of the newest row, at most", oldest, "s", "5"));
+                "heartbeats stored", (newest.heartbeatsStored() - heartbeats) / passed, "per second", 3 * clusters + ""));
+        figures.add(new Measurement("maximum age of the newest row", oldest, "s", "5"));
         figures.add(new Measurement(
-                "processor time of the monitor", (monitor.usage().cpuSeconds() - cpu) / passed, "cores", "1"));
+                "monitor CPU usage", (monitor.usage().cpuSeconds() - cpu) / passed, "cores", "1"));
         String metrics = monitor.get("/metrics");
         double used = HEAP.matcher(metrics)
                 .results()
@@ -164,9 +165,9 @@ final class FleetBench implements Runnable {
         String day = "/api/v1/clusters/cluster-00007/series?from="
                 + Clock.systemUTC().instant().minus(Duration.ofDays(1));
         figures.addAll(calls(monitor, "last day of a cluster", day));
-        figures.addAll(calls(monitor, "first page, asked again", FIRST_PAGE));
-        figures.addAll(calls(monitor, "last day, asked again", day));
-        figures.add(new Measurement("that day's answer", monitor.get(day).length() / 1e3, "kB", ""));
+        figures.addAll(calls(monitor, "first page, repeated", FIRST_PAGE));
+        figures.addAll(calls(monitor, "last day, repeated", day));
+        figures.add(new Measurement("last day, response size", monitor.get(day).length() / 1e3, "kB", ""));
         return figures;
     }
 
@@ -179,9 +180,9 @@ final class FleetBench implements Runnable {
         List<Measurement> figures = new ArrayList<>(calls(monitor, "first page without the database", FIRST_PAGE));
         history.start();
         long back = System.nanoTime();
-        // at less than twice the rate of arrival there is no need to wait for the end
+        // Stop waiting if the catch-up rate is below twice the arrival rate.
         Deadline enough = Deadline.in(Duration.ofSeconds(away).plus(LONGEST));
-        // by all partitions: the newest row is fresh as soon as the first of them has caught up
+        // Count over all partitions. The newest row is recent as soon as any one partition has caught up.
         try (Consumer<byte[], byte[]> ends = new KafkaConsumer<>(
                 Map.of(ConsumerConfig.BOOTSTRAP_SERVERS_CONFIG, broker.bootstrapServers()),
                 new ByteArrayDeserializer(),
@@ -194,9 +195,9 @@ final class FleetBench implements Runnable {
             String outcome = enough.passed() ? BEHIND : "caught up after";
             double arrival = (heartbeatsSent(ends) - before) / ((end - stopped) / 1e9);
             double stored = (newest.heartbeatsStored() - before) / ((end - back) / 1e9);
-            figures.add(new Measurement("heartbeats sent, with the outage", arrival, "a second", 3 * clusters + ""));
+            figures.add(new Measurement("heartbeats sent, including the outage", arrival, "per second", 3 * clusters + ""));
             figures.add(new Measurement(outcome, (end - back) / 1e9, "s", ""));
-            figures.add(new Measurement("stored meanwhile, to the rate of arrival", stored / arrival, "times", "3"));
+            figures.add(new Measurement("catch-up rate / arrival rate", stored / arrival, "times", "3"));
         }
         return figures;
     }
@@ -210,7 +211,8 @@ final class FleetBench implements Runnable {
                 .sum();
     }
 
-    /// The median, and the slowest but one of a hundred, or of as many as there were in a while.
+    /// Returns the median and the second-highest latency of 100 calls, or of as many calls as fit in the time
+    /// limit.
     private static List<Measurement> calls(MonitorProcess monitor, String what, String path) {
         List<Double> millis = new ArrayList<>();
         Deadline enough = Deadline.in(LONGEST);
@@ -221,12 +223,11 @@ final class FleetBench implements Runnable {
         }
         millis.sort(null);
         return List.of(
-                new Measurement(what + ", half of the calls within", millis.get(millis.size() / 2), "ms", ""),
+                new Measurement(what + ", p50", millis.get(millis.size() / 2), "ms", ""),
                 new Measurement(
-                        what + ", 99 of 100 calls within", millis.get(Math.max(0, millis.size() - 2)), "ms", "50"));
+                        what + ", p99", millis.get(Math.max(0, millis.size() - 2)), "ms", "50"));
     }
 
-    /// Nothing to wait for: only time has to pass.
     private static void pass(int seconds) {
         Deadline.in(Duration.ofSeconds(seconds)).await(() -> false);
     }

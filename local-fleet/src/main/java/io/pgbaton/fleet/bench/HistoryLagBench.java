@@ -17,14 +17,14 @@ import picocli.CommandLine.Option;
 
 @Command(
         name = "history",
-        description = "How the history keeps up: samples kept each second, how old the newest one is, what is missing.",
+        description = "Measures the history database: samples stored per second, age of the newest sample, missing events.",
         mixinStandardHelpOptions = true)
 final class HistoryLagBench implements Runnable {
 
     @Mixin
     private BenchSetup bench = new BenchSetup();
 
-    @Option(names = "--seconds", paramLabel = "N", description = "how long to look (default: ${DEFAULT-VALUE})")
+    @Option(names = "--seconds", paramLabel = "N", description = "measurement duration (default: ${DEFAULT-VALUE})")
     private int seconds = 20;
 
     @Override
@@ -34,14 +34,14 @@ final class HistoryLagBench implements Runnable {
 
     private List<Measurement> measure(Fleet fleet) {
         Instant begin = Clock.systemUTC().instant();
-        // nothing to wait for: only time has to pass
+        // Wait for the measurement period to elapse.
         Deadline.in(Duration.ofSeconds(seconds)).await(() -> false);
         List<Measurement> figures = new ArrayList<>();
         for (ClusterPlan cluster : fleet.plan().clusters()) {
             HistoryAudit history = new HistoryAudit(fleet, cluster.name());
             String of = cluster.name() + ": ";
             figures.add(new Measurement(
-                    of + "samples kept", history.samplesSince(begin) / (double) seconds, "a second", "2 a standby"));
+                    of + "samples stored", history.samplesSince(begin) / (double) seconds, "per second", "2 per standby"));
             figures.add(new Measurement(of + "events missing", history.missing().size(), "", "0"));
             figures.add(new Measurement(of + "age of the newest sample", history.newestSampleAgeSeconds(), "s", ""));
         }

@@ -7,15 +7,15 @@ import java.util.logging.Logger;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
-/// The program behind `./bench`. A new bench is a command of its own, added to the list below.
+/// The entry point of `./bench`. Each benchmark is a subcommand in the list below.
 @Command(
         name = "bench",
         synopsisSubcommandLabel = "BENCH",
-        header = "Measures pgbaton on this machine.",
+        header = "Runs pgbaton benchmarks on this machine.",
         description = {
             "",
-            "Each bench uses the sandbox that is up; without one it brings one up and takes it down afterwards.",
-            "Figures of a machine with other work on it are worth little.",
+            "Benchmarks use the running sandbox. If none is running, they start a temporary one.",
+            "Results are unreliable if the machine has other load.",
             ""
         },
         mixinStandardHelpOptions = true,
@@ -33,14 +33,14 @@ import picocli.CommandLine.Command;
         })
 public final class Main {
 
-    /// Kept, since a logger that nobody holds forgets its level.
+    /// A strong reference, because a logger that is garbage-collected loses its level.
     private static final Logger ROOT = Logger.getLogger("");
 
     private Main() {}
 
     public static void main(String[] arguments) {
         ROOT.setLevel(Level.SEVERE);
-        // the client shares the processors with what it measures
+        // The client competes for CPU with the processes that it measures.
         SaltedPasswords.keep();
         CommandLine line = io.pgbaton.fleet.sandbox.Main.plainly(new CommandLine(new Main()).setUsageHelpWidth(100));
         System.exit(line.execute(arguments));

@@ -16,8 +16,8 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "sign",
         description =
-                "What signatures cost: heartbeats signed and verified a second on one core, and what they add to a"
-                        + " decision, the first of a process and a later one. Needs no fleet.",
+                "Measures signature overhead: heartbeats signed and verified per second on one core, and the latency"
+                        + " added to the first and to later decisions of a process. Does not require a fleet.",
         mixinStandardHelpOptions = true)
 final class SignBench implements Runnable {
 
@@ -40,7 +40,7 @@ final class SignBench implements Runnable {
         try {
             bench.show(List.of(JsonCodec.mapper().readValue(output, Measurement[].class)));
         } catch (JsonProcessingException e) {
-            throw new FleetException("the bench printed no result: " + output, e);
+            throw new FleetException("The benchmark printed no result: " + output, e);
         }
     }
 }

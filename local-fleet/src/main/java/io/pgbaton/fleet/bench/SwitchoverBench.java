@@ -30,18 +30,17 @@ import picocli.CommandLine.Option;
 
 @Command(
         name = "switchover",
-        description = "How long a client cannot write while the primary role is handed over, planned, to the best"
-                + " standby: once with a client that knows the hosts and looks for the primary, once with one that"
-                + " knows nothing but a PgBouncer, which an agent drives.",
+        description = "Measures write downtime during a switchover to the best standby, for two clients: one that"
+                + " connects directly and searches for the primary, and one that uses an agent-managed PgBouncer.",
         footer = {
             "",
-            "With --faults it is not measured: each step is made to fail in turn, on hosts as in ./bench chaos, and the",
-            "table says what the client saw and what the console said. It needs root.",
+            "--faults makes each switchover step fail in turn, on simulated hosts as in ./bench chaos, and reports the"
+                    + " effect on the client and the CLI output. It requires root.",
             "",
-            "--both measures a secured fleet and one that is not, and says what the difference is.",
+            "--both measures a secured and an insecure fleet, and reports the difference.",
             "",
-            "With --direct PgBouncer is not needed. An error of a direct client is the end of its connection, which it"
-                    + " opens anew elsewhere."
+            "--direct does not require PgBouncer. A direct client loses its connection during a switchover and"
+                    + " reconnects to the new primary."
         },
         mixinStandardHelpOptions = true)
 final class SwitchoverBench implements Runnable {
@@ -58,13 +57,13 @@ final class SwitchoverBench implements Runnable {
     @Option(
             names = "--rounds",
             paramLabel = "N",
-            description = "switchovers of each client (default: ${DEFAULT-VALUE})")
+            description = "switchovers per client (default: ${DEFAULT-VALUE})")
     private int rounds = 20;
 
-    @Option(names = "--rate", paramLabel = "N", description = "rows a second (default: ${DEFAULT-VALUE})")
+    @Option(names = "--rate", paramLabel = "N", description = "rows per second (default: ${DEFAULT-VALUE})")
     private int rate = 200;
 
-    @Option(names = "--direct", description = "without PgBouncer")
+    @Option(names = "--direct", description = "measure only the direct client")
     private boolean directOnly;
 
     @Option(names = "--faults", description = "make each step of a switchover fail in turn")
@@ -73,8 +72,8 @@ final class SwitchoverBench implements Runnable {
     @Override
     public void run() {
         if (!directOnly && PgBouncer.program().isEmpty()) {
-            throw new FleetException("needs PgBouncer (looked at the PATH and /usr/sbin): install the package"
-                    + " pgbouncer, or measure --direct alone");
+            throw new FleetException("PgBouncer was not found on the PATH or in /usr/sbin. Install the pgbouncer"
+                    + " package, or use --direct.");
         }
         if (faults) {
             breakEachStep();
@@ -101,7 +100,7 @@ final class SwitchoverBench implements Runnable {
         List<ScenarioResult> outcomes = SwitchoverFaults.play();
         bench.show(outcomes, SwitchoverFaults.table(outcomes));
         if (outcomes.stream().anyMatch(outcome -> !outcome.broken().isEmpty())) {
-            throw new FleetException("not everything held: see the table");
+            throw new FleetException("Some checks failed. See the table for details.");
         }
     }
 
@@ -129,7 +128,7 @@ final class SwitchoverBench implements Runnable {
         NodePlan beside = cluster.nodes().stream()
                 .filter(node -> !node.equals(primary))
                 .findFirst()
-                .orElseThrow(() -> new FleetException("cluster " + cluster.name() + " has no standby"));
+                .orElseThrow(() -> new FleetException("Cluster " + cluster.name() + " has no standby"));
         try (PgBouncer pooler = PgBouncer.beside(fleet, beside)) {
             PooledWriter writer = PooledWriter.start(cluster, fleet.servers(), pooler, rate);
             List<Long> gaps;
@@ -153,8 +152,8 @@ final class SwitchoverBench implements Runnable {
             awaitRows(log);
             long gap = WriteGap.longest(log.get(), begin, System.nanoTime())
                     .map(WriteGap::millis)
-                    .orElseThrow(() -> new FleetException("the client wrote nothing"));
-            BenchSetup.aside().say(client + ", switchover " + round + " of " + rounds + ": a gap of " + gap + " ms");
+                    .orElseThrow(() -> new FleetException("The client wrote no rows"));
+            BenchSetup.aside().say(client + ", switchover " + round + " of " + rounds + ": write gap of " + gap + " ms");
             gaps.add(gap);
         }
         return gaps;
@@ -167,7 +166,7 @@ final class SwitchoverBench implements Runnable {
 
     private static void await(String what, BooleanSupplier condition) {
         if (!Deadline.in(PATIENCE).await(condition)) {
-            throw new FleetException("not within " + PATIENCE.toSeconds() + " s: " + what);
+            throw new FleetException("Timed out after " + PATIENCE.toSeconds() + " s waiting for " + what);
         }
     }
 

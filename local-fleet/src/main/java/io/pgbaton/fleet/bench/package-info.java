@@ -1,4 +1,4 @@
-/// `./bench`: figures about a running fleet, a command a file.
+/// The `./bench` commands, one class per benchmark.
 @NullMarked
 package io.pgbaton.fleet.bench;
 

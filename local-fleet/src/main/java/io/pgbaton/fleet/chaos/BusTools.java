@@ -31,7 +31,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
-/// What an administrator of the bus can do to it, or see on it.
+/// Inspects Kafka and injects faults into it with administrator permissions.
 public final class BusTools {
 
     private static final Duration PATIENCE = Duration.ofSeconds(30);
@@ -39,14 +39,14 @@ public final class BusTools {
     private final Map<String, Object> kafka;
     private final String cluster;
 
-    /// `kafka` says where the brokers are, and how to log in.
+    /// Creates an instance from the connection and authentication settings in `kafka`.
     BusTools(Map<String, Object> kafka, String cluster) {
         this.kafka = kafka;
         this.cluster = cluster;
     }
 
-    /// Writes every decision about the cluster so far once more, oldest first and with its signature, as a
-    /// confused tool or a mirrored topic would. Answers how many.
+    /// Republishes all decisions about the cluster in order, with their signatures, as a faulty tool or a mirrored
+    /// topic would. Returns the number of records.
     public int replayDecisions() {
         List<ConsumerRecord<String, byte[]>> records;
         try (CommittedReader decisions = decisions()) {
@@ -63,7 +63,7 @@ public final class BusTools {
         return records.size();
     }
 
-    /// Puts what is no record of ours on every topic, under the cluster's key and under none.
+    /// Writes malformed records to every topic, with the cluster's key and without a key.
     public void poison() {
         byte[] garbage = "{\"type\":\"promote\",\"node\":".getBytes(StandardCharsets.UTF_8);
         List<ProducerRecord<String, byte[]>> records = new ArrayList<>();
@@ -71,7 +71,7 @@ public final class BusTools {
             records.add(new ProducerRecord<>(topic.topicName(), cluster, garbage));
             records.add(new ProducerRecord<>(topic.topicName(), cluster, new byte[] {0, 1, 2}));
             if (topic != Topic.VIEWS) {
-                // a compacted topic takes no record without a key
+                // A compacted topic rejects records without a key.
                 records.add(new ProducerRecord<>(topic.topicName(), garbage));
             }
         }
@@ -80,7 +80,7 @@ public final class BusTools {
         }
     }
 
-    /// Doubles the number of partitions of every topic: keys would move if anybody let Kafka choose.
+    /// Doubles the partition count of every topic. Keys would move if a producer used Kafka's default partitioner.
     public void doublePartitions() {
         try (Admin admin = admin()) {
             Map<String, Integer> counts = get(admin.describeTopics(List.of(Topic.values()).stream()
@@ -104,7 +104,7 @@ public final class BusTools {
         }
     }
 
-    /// Removes every decision so far, as a retention that is too short would.
+    /// Deletes all decisions, as too short a retention period would.
     public void truncateDecisions() {
         try (Admin admin = admin();
                 CommittedReader decisions = decisions()) {
@@ -114,7 +114,7 @@ public final class BusTools {
         }
     }
 
-    /// The broker that leads the cluster's partition of the decision log.
+    /// Returns the broker that leads the given partition of the decision log.
     public int leaderOfDecisions(int partition) {
         try (Admin admin = admin()) {
             String topic = Topic.DECISIONS.topicName();
@@ -130,7 +130,7 @@ public final class BusTools {
         }
     }
 
-    /// The partition that the cluster's decisions are in.
+    /// Returns the partition that holds the cluster's decisions.
     public int partitionOfDecisions() {
         try (CommittedReader decisions = decisions()) {
             Deadline deadline = Deadline.in(PATIENCE);
@@ -142,10 +142,10 @@ public final class BusTools {
                 }
             }
         }
-        throw new FleetException("there is no decision about " + cluster + " on the bus");
+        throw new FleetException("No decision about " + cluster + " was found in Kafka");
     }
 
-    /// Begins to listen, runs `blow`, and returns as soon as a view in `phase` has been read.
+    /// Starts consuming, runs `fault`, and returns as soon as it reads a view in `phase`.
     public Decision.ViewChanged awaitPhase(Class<? extends Phase> phase, Runnable blow) {
         try (CommittedReader decisions = CommittedReader.fromNow(kafka, Topic.DECISIONS)) {
             blow.run();
@@ -161,7 +161,7 @@ public final class BusTools {
                 }
             }
         }
-        throw new FleetException("no view of " + cluster + " came into the phase " + phase.getSimpleName());
+        throw new FleetException("Cluster " + cluster + " did not enter phase " + phase.getSimpleName());
     }
 
     private CommittedReader decisions() {
@@ -176,7 +176,7 @@ public final class BusTools {
         return Admin.create(kafka);
     }
 
-    /// Every record has been taken when this returns.
+    /// Sends the records and waits until all are acknowledged.
     private static void send(KafkaProducer<String, byte[]> producer, List<ProducerRecord<String, byte[]>> records) {
         List<Future<RecordMetadata>> sent = records.stream().map(producer::send).toList();
         producer.flush();
@@ -184,7 +184,7 @@ public final class BusTools {
             try {
                 one.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
             } catch (ExecutionException | TimeoutException e) {
-                throw new FleetException("Kafka does not take a record: " + e.getMessage(), e);
+                throw new FleetException("Failed to write a record to Kafka: " + e.getMessage(), e);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 throw new FleetException("interrupted", e);
@@ -196,7 +196,7 @@ public final class BusTools {
         try {
             return future.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
         } catch (ExecutionException | TimeoutException e) {
-            throw new FleetException("Kafka does not do it: " + e.getMessage(), e);
+            throw new FleetException("Kafka admin request failed: " + e.getMessage(), e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new FleetException("interrupted", e);

@@ -1,8 +1,12 @@
 package io.pgbaton.fleet.chaos;
 
-/// What clients saw of one scenario. `gapMillis` is the longest time without an acknowledged write, `conflicts` the
-/// writes that prove two writable servers, `backMillis` the time from mending to a whole cluster, `tenures` who was
-/// primary one after the other, in words; `writesPerSecond` is the client's rate outside of the longest gap.
+/// The effect of one scenario on clients.
+///
+/// @param gapMillis the longest time without an acknowledged write
+/// @param conflicts the number of writes that prove a split-brain
+/// @param backMillis the time from removing the fault until the cluster is healthy
+/// @param writesPerSecond the client's write rate outside the longest gap
+/// @param tenures a description of the sequence of primaries
 public record ClientImpact(
         long gapMillis,
         long conflicts,

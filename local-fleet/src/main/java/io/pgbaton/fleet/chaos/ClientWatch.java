@@ -17,8 +17,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/// A client that writes to a cluster all the time, and one more beside each of its servers: what they see of
-/// whatever happens.
+/// Observes a cluster from the client side, with one continuous writer and one write probe on each server's host.
 public final class ClientWatch implements AutoCloseable {
 
     private static final Duration PATIENCE = Duration.ofSeconds(60);
@@ -29,17 +28,17 @@ public final class ClientWatch implements AutoCloseable {
     private final List<ServerProbe> probes = new ArrayList<>();
     private long beganNanos;
 
-    /// Where the clients are.
+    /// Selects the hosts on which the client threads run.
     public interface Places {
 
-        /// A thread for the one that writes to whoever is primary.
+        /// Returns a thread for the client that writes to the current primary.
         Thread client(Runnable work);
 
         /// A thread on the host of `node`.
         Thread beside(NodePlan node, Runnable work);
     }
 
-    /// All on this host.
+    /// Runs all threads on the local host.
     public static final Places HERE = new Places() {
         @Override
         public Thread client(Runnable work) {
@@ -52,7 +51,7 @@ public final class ClientWatch implements AutoCloseable {
         }
     };
 
-    /// The client on the client host of `hosts`, and each probe on the host of its server.
+    /// Runs the writer on the client host of `hosts`, and each probe on the host of its server.
     public static Places on(HostFleet hosts) {
         return new Places() {
             @Override
@@ -73,13 +72,12 @@ public final class ClientWatch implements AutoCloseable {
         this.writer = writer;
     }
 
-    /// Returns when all of them write. `patience` is how long the client waits for a server to take a
-    /// connection.
+    /// Starts the writer and the probes, and returns when writes succeed.
     public static ClientWatch start(Fleet fleet, ClusterPlan cluster, Duration patience, Places places) {
         return start(fleet, cluster, patience, places, Writer.USUAL_RATE);
     }
 
-    /// The same with a client that writes about `perSecond` rows a second.
+    /// Starts them with a writer that inserts about `perSecond` rows per second.
     public static ClientWatch start(Fleet fleet, ClusterPlan cluster, Duration patience, Places places, int perSecond) {
         Servers servers = fleet.servers();
         ServerProbe.prepare(servers.requirePrimary(cluster), servers);
@@ -90,7 +88,7 @@ public final class ClientWatch implements AutoCloseable {
         if (!Deadline.in(PATIENCE)
                 .await(() -> watch.writer.acknowledged() > 50 && watch.beats().size() > 2)) {
             watch.close();
-            throw new FleetException("the client cannot write");
+            throw new FleetException("The client cannot write");
         }
         watch.beganNanos = System.nanoTime();
         return watch;
@@ -107,8 +105,7 @@ public final class ClientWatch implements AutoCloseable {
                 .orElse(0L);
     }
 
-    /// What they saw since they began; they write no more. `backMillis` is how long the cluster took to be
-    /// whole again.
+    /// Stops the clients and returns what they observed. `backMillis` is the cluster's recovery time.
     public ClientImpact impact(long backMillis) {
         close();
         List<AcknowledgedRow> log = writer.log();

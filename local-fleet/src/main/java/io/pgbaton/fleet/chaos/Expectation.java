@@ -4,12 +4,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/// What a scenario must show. That never two servers are writable goes without saying. `gap` and `back` are for a
-/// quiet machine: the longest time without an acknowledged write, and how long the cluster may take to be whole
-/// again once everything is mended; zero stands for no such bound.
+/// The expected outcome of a scenario. A split-brain always fails it. `gap` is the maximum time without an
+/// acknowledged write, and `recovery` is the maximum time from removing the fault until the cluster is healthy.
+/// Both apply to an idle machine, and zero means no limit.
 public record Expectation(Handovers handovers, Loss loss, Duration gap, Duration back) {
 
-    /// How often the role must go to another node.
+    /// How many times the primary role may move to another node.
     public enum Handovers {
         NONE(0, 0),
         ONE(1, 1),
@@ -30,10 +30,10 @@ public record Expectation(Handovers handovers, Loss loss, Duration gap, Duration
         }
     }
 
-    /// What may become of acknowledged rows.
+    /// Which acknowledged rows may be lost.
     public enum Loss {
         NONE,
-        /// What no standby had received when the host went.
+        /// Rows that no standby had received when the host failed.
         UNRECEIVED
     }
 
@@ -53,7 +53,7 @@ public record Expectation(Handovers handovers, Loss loss, Duration gap, Duration
         return new Expectation(handovers, loss, gap, back);
     }
 
-    /// What is wrong whatever the machine has to do besides.
+    /// Returns the failed checks. They do not depend on the machine's load.
     public List<String> broken(ClientImpact figures) {
         List<String> broken = new ArrayList<>();
         if (figures.conflicts() > 0) {
@@ -61,23 +61,23 @@ public record Expectation(Handovers handovers, Loss loss, Duration gap, Duration
                     + " them: " + figures.tenures());
         }
         if (!handovers.allows(figures.handovers())) {
-            broken.add("the role was handed over " + figures.handovers() + " times, expected " + handovers + ": "
+            broken.add("the primary changed " + figures.handovers() + " times, expected " + handovers + ": "
                     + figures.tenures());
         }
         if (loss == Loss.NONE && figures.lost() > 0) {
-            broken.add(figures.lost() + " of " + figures.acknowledged() + " acknowledged rows are lost");
+            broken.add(figures.lost() + " of " + figures.acknowledged() + " acknowledged rows were lost");
         }
         return broken;
     }
 
-    /// What took too long.
+    /// Returns the missed time targets.
     public List<String> late(ClientImpact figures) {
         List<String> late = new ArrayList<>();
         if (!gap.isZero() && figures.gapMillis() > gap.toMillis()) {
             late.add("longest write gap " + figures.gapMillis() + " ms, expected at most " + gap.toMillis() + " ms");
         }
         if (!back.isZero() && figures.backMillis() > back.toMillis()) {
-            late.add("whole again after " + figures.backMillis() + " ms, expected at most " + back.toMillis() + " ms");
+            late.add("recovery took " + figures.backMillis() + " ms, expected at most " + back.toMillis() + " ms");
         }
         return late;
     }

@@ -7,17 +7,17 @@ import io.pgbaton.fleet.plan.ServiceInstance;
 import java.util.Comparator;
 import java.util.List;
 
-/// The failover services of a fleet, which share the partitions of the bus out.
+/// The failover services of a fleet, among which the Kafka partitions are distributed.
 record FailoverServices(OperatorLogin login) {
 
-    /// All of them, the one that decides for `partition` first.
+    /// Returns all services, with the owner of `partition` first.
     List<ServiceInstance> decidingFirst(int partition) {
         return login.plan().failovers().stream()
                 .sorted(Comparator.comparing(service -> !decides(service, partition)))
                 .toList();
     }
 
-    /// Each decides for its share: one that was started again lately may be about to take some over.
+    /// Whether every service owns partitions. A recently restarted service may still be about to take some over.
     boolean haveSettled() {
         return login.plan().failovers().stream()
                 .noneMatch(service -> deciding(service).isEmpty());
@@ -31,7 +31,7 @@ record FailoverServices(OperatorLogin login) {
         try {
             return FailoverApi.of(service, login).deciding();
         } catch (FleetException _) {
-            // one that does not answer decides nothing
+            // An unresponsive service owns no partitions.
             return List.of();
         }
     }

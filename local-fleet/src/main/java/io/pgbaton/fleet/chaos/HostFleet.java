@@ -36,11 +36,11 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
-/// A fleet in which every part has a host of its own, and so have its client and its operator.
+/// A fleet in which each component, the client and the operator run on separate simulated hosts.
 public final class HostFleet implements AutoCloseable {
 
-    /// What may differ from fleet to fleet: how many brokers and failover services, what the hosts have of their own,
-    /// lines of every agent's configuration, and whether it is secured ([FleetPlan]).
+    /// The variable properties of a fleet: the number of brokers and failover services, the resources that hosts do
+    /// not share, additional agent settings, and whether it is secured ([FleetPlan]).
     public record Shape(
             int brokers, int failoverServices, Set<Own> own, String agentSettings, boolean secured, Extras extras) {
 
@@ -53,7 +53,7 @@ public final class HostFleet implements AutoCloseable {
     /// database, and an older distribution to start from.
     public record Extras(boolean everyTopology, boolean monitor, Optional<Path> olderVersion) {}
 
-    /// What hosts share with the machine unless it is named here.
+    /// A resource that each host can have for itself instead of sharing it with the machine.
     public enum Own {
         /// A disk for every node.
         DISK,
@@ -78,7 +78,7 @@ public final class HostFleet implements AutoCloseable {
         this.fleet = fleet;
     }
 
-    /// The hosts of the largest fleet there can be.
+    /// Creates the hosts for the largest possible fleet.
     public static Network hosts() {
         Map<String, String> addresses = new LinkedHashMap<>();
         FleetPlan largest = plan(MOST_BROKERS, MOST_FAILOVER_SERVICES).withEveryTopology();
@@ -93,11 +93,11 @@ public final class HostFleet implements AutoCloseable {
         return Network.of(addresses);
     }
 
-    /// Brings a fleet up on those hosts.
+    /// Starts a fleet on the given hosts.
     public static HostFleet on(Network network, Path root, Shape shape, ConsoleOutput terminal) {
         FleetFolder folder = new FleetFolder(root);
         Map<NodePlan, Disk> disks = new HashMap<>();
-        // without one nobody grants a lease to another host
+        // Agents on different hosts need the cluster secret to grant leases to each other.
         String settings = "cluster_secret = '" + UUID.randomUUID() + "'\n" + shape.agentSettings();
         boolean clocks = shape.own().contains(Own.CLOCK);
         BringUpOptions options = new BringUpOptions(
@@ -150,8 +150,8 @@ public final class HostFleet implements AutoCloseable {
         return network.host(CLIENT);
     }
 
-    /// Makes the hosts and an empty folder, does `work` where an operator sits, and removes both again: also when it
-    /// is interrupted.
+    /// Creates the hosts and an empty directory, and runs `work` on the operator's host. Removes both afterward,
+    /// even if the process is interrupted.
     public static void visit(BiConsumer<Network, Path> work) {
         try (Network network = hosts()) {
             Path root = network.newFolder();
@@ -172,26 +172,26 @@ public final class HostFleet implements AutoCloseable {
                 "hosts-cleanup");
     }
 
-    /// Where `work` must be done that reaches a fleet on these hosts: no cut comes between.
+    /// Runs `work` on the operator's host, which network partitions never affect.
     static void asOperator(Network network, Runnable work) {
         network.host(OPERATOR).namespace().call(Executors.callable(work));
     }
 
-    /// The disk that `node` has of its own.
+    /// Returns the dedicated disk of `node`.
     Disk disk(NodePlan node) {
         Disk disk = disks.get(node);
         if (disk == null) {
-            throw new FleetException(node.label() + " has no disk of its own in this fleet");
+            throw new FleetException(node.label() + " has no dedicated disk in this fleet");
         }
         return disk;
     }
 
-    /// The wall clock of `host`; only in fleets with clocks.
+    /// Returns the wall clock of `host`. Requires a fleet with separate clocks.
     WallClock clock(NetworkHost host) {
         return clock(fleet.folder(), host);
     }
 
-    /// Sets every clock right there is.
+    /// Resets all clocks to the real time.
     void rightClocks() {
         network.hosts().stream().map(this::clock).filter(WallClock::exists).forEach(WallClock::setRight);
     }
@@ -213,12 +213,12 @@ public final class HostFleet implements AutoCloseable {
                                                 failover.acknowledge(cluster.name()) && failover.isArmed(cluster)));
     }
 
-    /// Copies every log to `target`, for whoever wants to know why something failed.
+    /// Copies all log files to `target` for diagnosis.
     public void keepLogs(Path target) {
         fleet.keepLogs(target);
     }
 
-    /// Ends everything and removes its folder; the hosts stay.
+    /// Stops the fleet and deletes its directory. The hosts remain.
     @Override
     public void close() {
         TakeDown.of(fleet.folder()).atOnce();
@@ -251,7 +251,8 @@ public final class HostFleet implements AutoCloseable {
         return node.cluster() + "-" + node.name();
     }
 
-    /// `guard orders/n1` lives on the host `orders-n1`, every other part on the host of its own name.
+    /// Maps a component to its host: `guard orders/n1` runs on `orders-n1`, and other components on a host of the
+    /// same name.
     private static String hostOf(String part) {
         return part.substring(part.indexOf(' ') + 1).replace('/', '-');
     }

@@ -2,8 +2,8 @@ package io.pgbaton.fleet.chaos;
 
 import java.time.Duration;
 
-/// One fault and what must hold. `number` is that of the scenario in the issue that asked for it, `name` what
-/// `--only` takes, `patience` how long its client waits for a server to take a connection.
+/// A fault and its expected outcome. `number` groups related scenarios in the report, `name` is the value for
+/// `--only`, and `connectTimeout` applies to the scenario's client.
 public record Scenario(
         int number, String name, String title, Expectation expectation, Duration patience, Script script) {
 
@@ -13,7 +13,7 @@ public record Scenario(
         this(number, name, title, expectation, USUAL, script);
     }
 
-    /// Breaks something and waits until it has had its effect; whoever runs the scenario mends everything afterwards.
+    /// Injects a fault and waits for its effect. The runner removes all faults afterward.
     @FunctionalInterface
     public interface Script {
         void play(Testbed testbed);

@@ -2,9 +2,9 @@ package io.pgbaton.fleet.chaos;
 
 import java.util.List;
 
-/// What came of one scenario. `broken` is wrong on any machine, `late` on one that had nothing else to do; a scenario
-/// that could not be played on this machine says why in `skipped`, which is empty otherwise. `notes` are what a program
-/// said that an operator would have read.
+/// The result of one scenario. `broken` lists failed checks, and `late` lists time targets for an idle machine that
+/// were missed. `skipped` is the reason why the scenario could not run on this machine, or empty. `notes` holds
+/// output that an operator would have seen.
 public record ScenarioResult(
         int number,
         String scene,

@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Plays one scenario on one fleet and says what clients saw of it.
+/// Runs one scenario on one fleet and reports its effect on clients.
 public final class ScenarioRunner {
 
     private static final Duration MENDING_PATIENCE = Duration.ofMinutes(2);
@@ -51,8 +51,8 @@ public final class ScenarioRunner {
             testbed.restore();
             if (!Deadline.in(MENDING_PATIENCE)
                     .await(() -> hosts.fleet().servers().isWhole(cluster))) {
-                failures.add("everything mended, and after " + MENDING_PATIENCE.toSeconds() + " s there is no primary"
-                        + " with every standby streaming");
+                failures.add("no primary with every standby streaming " + MENDING_PATIENCE.toSeconds()
+                        + " s after all faults were removed");
             }
             backMillis = (System.nanoTime() - begin) / 1_000_000;
             testbed.awaitWrites();

@@ -24,7 +24,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/// Where a scenario is played: the fleet, its hosts, and a client that writes all the time.
+/// The environment of a scenario: the fleet, its hosts and a continuously writing client.
 public final class Testbed {
 
     private static final Duration WRITTEN_LATELY = Duration.ofSeconds(1);
@@ -53,7 +53,7 @@ public final class Testbed {
         return fleet().plan().cluster(primary.cluster());
     }
 
-    /// The primary when the scenario began.
+    /// Returns the node that was primary when the scenario started.
     public NodePlan primary() {
         return primary;
     }
@@ -72,7 +72,7 @@ public final class Testbed {
 
     public FleetComponent part(String name) {
         return FleetComponent.named(fleet(), name)
-                .orElseThrow(() -> new FleetException("this fleet has no part " + name));
+                .orElseThrow(() -> new FleetException("This fleet has no component named " + name));
     }
 
     public List<FleetComponent> brokers() {
@@ -83,16 +83,16 @@ public final class Testbed {
         return hosts.brokers();
     }
 
-    /// Every failover service, the one that decides for the cluster first.
+    /// Returns all failover services, with the owner of the cluster's partition first.
     public List<FleetComponent> failovers() {
         FailoverServices services = new FailoverServices(fleet().login());
-        poll("every failover service with partitions of its own", services::haveSettled);
+        poll("every failover service to own partitions", services::haveSettled);
         return services.decidingFirst(bus().partitionOfDecisions()).stream()
                 .map(service -> part(service.name()))
                 .toList();
     }
 
-    /// Of a fleet that has one.
+    /// Returns the failover service of a fleet that has only one.
     public FleetComponent service() {
         return part(fleet().plan().failovers().getFirst().name());
     }
@@ -105,7 +105,7 @@ public final class Testbed {
         return hosts.failovers();
     }
 
-    /// Only in fleets with clocks.
+    /// Requires a fleet with separate clocks.
     public WallClock clock(NetworkHost host) {
         return hosts.clock(host);
     }
@@ -122,7 +122,7 @@ public final class Testbed {
         return new BusTools(fleet().login().kafka(), cluster().name());
     }
 
-    /// Deletes topics that the parts of the fleet use.
+    /// Deletes topics that the fleet uses.
     public void removeTopics(List<Topic> topics) {
         bus().removeTopics(topics);
     }
@@ -131,7 +131,7 @@ public final class Testbed {
         return hosts.network().cuts();
     }
 
-    /// What any server or broker sends arrives `delay` later.
+    /// Delays all packets that servers and brokers send.
     public void slowDown(Duration delay) {
         Stream.concat(hosts.nodes().stream(), hosts.brokers().stream())
                 .forEach(host -> slow.add(PacketDelay.of(host, delay)));
@@ -142,7 +142,7 @@ public final class Testbed {
         slow.clear();
     }
 
-    /// The disk of the primary that was; only in fleets with disks.
+    /// Returns the disk of the original primary. Requires a fleet with dedicated disks.
     public Disk disk() {
         return hosts.disk(primary);
     }
@@ -151,13 +151,13 @@ public final class Testbed {
         hosts.network().powerOff(netHost(node));
     }
 
-    /// The host boots: its agent starts, and decides about its server.
+    /// Simulates a boot: the agent starts and decides whether to start the server.
     public void powerOn(NodePlan node) {
         hosts.network().powerOn(netHost(node));
         host(node).start();
     }
 
-    /// Lets time pass: `full` as the scenario says, `brief` where only the principle counts.
+    /// Waits for `full`, or for `brief` in a shortened run.
     public void hold(Duration full, Duration brief) {
         Deadline.in(shortened ? brief : full).await(() -> false);
     }
@@ -175,16 +175,16 @@ public final class Testbed {
         }
     }
 
-    /// What `look` finds first.
+    /// Waits until `lookup` returns a value.
     private <T> T awaitFound(String what, Supplier<Optional<T>> look) {
         return Deadline.in(PATIENCE).awaitFound(look).orElseThrow(() -> late(what));
     }
 
     private static FleetException late(String what) {
-        return new FleetException("not within " + PATIENCE.toSeconds() + " s: " + what);
+        return new FleetException("Timed out after " + PATIENCE.toSeconds() + " s waiting for " + what);
     }
 
-    /// Puts something into the outcome that a person should read there.
+    /// Adds a note to the scenario's result.
     public void note(String words) {
         notes.add(words);
     }
@@ -193,13 +193,13 @@ public final class Testbed {
         return notes;
     }
 
-    /// Whether the server of `node` lets clients in.
+    /// Whether the server of `node` accepts connections.
     public boolean accepts(NodePlan node) {
         return fleet().servers().look(node).isPresent();
     }
 
-    /// Whether the client has written there within the last second: a server that lets nobody in any more keeps the
-    /// connections that it has.
+    /// Whether the client wrote to `node` within the last second. A server that refuses new connections keeps its
+    /// existing ones.
     public boolean isWritten(NodePlan node) {
         List<AcknowledgedRow> log = client.log();
         return !log.isEmpty()
@@ -207,18 +207,18 @@ public final class Testbed {
                 && System.nanoTime() - log.getLast().atNanos() < WRITTEN_LATELY.toNanos();
     }
 
-    /// Waits for the node that accepts writes now.
+    /// Waits until a node accepts writes, and returns it.
     public NodePlan currentPrimary() {
         return awaitFound("a primary", () -> fleet().servers().primaryOf(cluster()));
     }
 
-    /// Waits until another node than `old` takes the client's rows. No server is asked before: a login costs the
-    /// processors what the failover needs.
+    /// Waits until a node other than `old` accepts the client's writes. Does not query the servers before that,
+    /// because new connections would take CPU time from the failover.
     public NodePlan awaitSuccessorOf(NodePlan old) {
         await(
-                "acknowledged writes on another server than " + old.name(),
+                "acknowledged writes on a server other than " + old.name(),
                 () -> writtenInsteadOf(old).isPresent());
-        return awaitFound("another primary than " + old.name(), () -> successorOf(old));
+        return awaitFound("a primary other than " + old.name(), () -> successorOf(old));
     }
 
     private Optional<NodePlan> writtenInsteadOf(NodePlan old) {
@@ -227,15 +227,16 @@ public final class Testbed {
                 .findFirst();
     }
 
-    /// For a scenario that must have caught an election in the middle: otherwise it has shown nothing.
+    /// Fails if the election has already completed. For scenarios that are meaningful only if they interrupt an
+    /// election.
     public void requireNoSuccessor() {
         successorOf(primary).ifPresent(node -> {
-            throw new FleetException("the election was over before it could be interrupted: " + node.label()
-                    + " is primary, and this scenario has shown nothing");
+            throw new FleetException("The election completed before it could be interrupted: " + node.label()
+                    + " is primary, so this scenario is inconclusive");
         });
     }
 
-    /// Waits for writes that begin after now.
+    /// Waits for new acknowledged writes.
     public void awaitWrites() {
         int before = client.acknowledged();
         await("acknowledged writes", () -> client.acknowledged() > before + 20);
@@ -245,7 +246,7 @@ public final class Testbed {
         await("a primary with every standby streaming", () -> fleet().servers().isWhole(cluster()));
     }
 
-    /// Everything mended: clocks, cables, filters, frozen and dead programs.
+    /// Removes all faults: resets clocks and the network, and resumes or restarts all processes.
     public void restore() {
         speedUp();
         rightClocks();

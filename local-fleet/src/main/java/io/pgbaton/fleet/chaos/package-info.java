@@ -1,4 +1,4 @@
-/// What a scenario of `./bench chaos` is, where it is played, and what clients saw of it.
+/// The framework of `./bench chaos`: scenarios, the testbed on which they run, and their effect on clients.
 @NullMarked
 package io.pgbaton.fleet.chaos;
 

@@ -15,8 +15,8 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 
-/// What PostgreSQL alone takes from `pg_promote` to the first write, on a standby of a fleet that nobody watches any
-/// more. It is part of every gap, and no program outside of the server can shorten it.
+/// Measures the time from `pg_promote` to the first write on an unmanaged standby. This time is included in every
+/// write gap, and pgbaton cannot shorten it.
 final class BarePromotion {
 
     private static final Duration PATIENCE = Duration.ofSeconds(30);
@@ -29,16 +29,16 @@ final class BarePromotion {
         this.cluster = cluster;
     }
 
-    /// Ends every guard and every agent first: they would kill a server that is writable without a lease.
+    /// Kills all guards and agents first, because they would fence a server that is writable without a lease.
     long millis() {
         Servers servers = fleet.servers();
         NodePlan primary = servers.requirePrimary(cluster);
         NodePlan standby = cluster.nodes().stream()
                 .filter(node -> !node.equals(primary))
                 .findFirst()
-                .orElseThrow(() -> new FleetException("cluster " + cluster.name() + " has no standby"));
+                .orElseThrow(() -> new FleetException("Cluster " + cluster.name() + " has no standby"));
         cluster.nodes().forEach(node -> leaveAlone(fleet.host(node)));
-        // as in the failovers beside it: the primary is gone, its log received
+        // Same conditions as a failover: the primary is down and the standby has received its WAL.
         fleet.host(primary).kill(FaultTarget.POSTMASTER);
         try (Connection asking = servers.connect(standby, Secrets.SUPERUSER, Secrets.APP)) {
             return millis(standby, asking);
@@ -73,7 +73,7 @@ final class BarePromotion {
         try (ResultSet row = statement.executeQuery("SELECT pg_is_in_recovery()")) {
             return row.next() && !row.getBoolean(1);
         } catch (SQLException e) {
-            throw new FleetException("the server that is promoted does not answer: " + e.getMessage(), e);
+            throw new FleetException("The server did not respond during promotion: " + e.getMessage(), e);
         }
     }
 }

@@ -10,14 +10,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Kills the primary's agent again and again while its host has more to do than it has processors: its guard has to
-/// bring it back within the lease.
+/// Repeatedly kills the primary's agent while its host is overloaded. The guard must restart the agent before the
+/// lease expires.
 final class BusyHostBench {
 
     private static final int KILLS = 20;
     private static final int BUSY_PROCESSES = 8;
 
-    /// The lease (3 s), and time for a failover to show.
+    /// The lease (3 s) plus time for a failover to become visible.
     private static final Duration WATCHED = Duration.ofSeconds(10);
 
     /// `gapMillis` is the longest time without an acknowledged write.
@@ -48,7 +48,7 @@ final class BusyHostBench {
         return BusyHostRow.of(ColdFault.AGENT_KILLED, KILLS, kills, cold.lost(client.log()));
     }
 
-    /// One that cannot be played to its end is told and ends the row: those before it count.
+    /// Logs a failed iteration and stops there. The earlier iterations are kept.
     private void killAll(Writer client, List<Kill> kills) {
         try {
             NodePlan primary = cold.primary();
@@ -60,12 +60,12 @@ final class BusyHostBench {
                 Deadline.in(WATCHED).await(() -> ColdFaultSeries.writesElsewhere(before, client));
                 cold.awaitWhole();
                 ColdFaultSeries.awaitRows(client);
-                // a failover that began late counts for the next one
+                // A late failover is attributed to the next iteration.
                 primary = cold.primary();
                 kills.add(new Kill(!primary.equals(before), ColdFaultSeries.gapSince(begin, client)));
             }
         } catch (FleetException e) {
-            terminal.say(ColdFault.AGENT_KILLED.words() + ", number " + (kills.size() + 1) + ": " + e.getMessage());
+            terminal.say(ColdFault.AGENT_KILLED.words() + ", iteration " + (kills.size() + 1) + ": " + e.getMessage());
         }
     }
 }

@@ -3,12 +3,12 @@ package io.pgbaton.fleet.bench.cold;
 import java.util.List;
 import java.util.Locale;
 
-/// The primary's agent killed `kills` times while its host was busy. `failovers` of them ended with another primary;
-/// `longestMillis` is the longest time without an acknowledged write.
+/// The result of killing the primary's agent `kills` times on an overloaded host. `failovers` is how many kills led
+/// to a failover, and `longestMillis` is the longest time without an acknowledged write.
 public record BusyHostRow(String fault, int kills, int failovers, long longestMillis, long lost, List<String> missed)
         implements ColdLine {
 
-    /// The bound is none, of all that were `wanted`.
+    /// The target is that all planned kills ran and none caused a failover.
     static BusyHostRow of(ColdFault fault, int wanted, List<BusyHostBench.Kill> kills, long lost) {
         int failovers =
                 (int) kills.stream().filter(BusyHostBench.Kill::failedOver).count();
@@ -36,6 +36,6 @@ public record BusyHostRow(String fault, int kills, int failovers, long longestMi
                 "–",
                 "–",
                 Long.toString(lost),
-                failovers + " of " + kills + " ended in a failover: " + (missed.isEmpty() ? "holds" : "missed"));
+                failovers + " of " + kills + " ended in a failover: " + (missed.isEmpty() ? "passed" : "missed"));
     }
 }

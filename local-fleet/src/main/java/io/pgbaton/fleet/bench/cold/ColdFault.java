@@ -1,12 +1,13 @@
 package io.pgbaton.fleet.bench.cold;
 
-/// What happens to the primary. `boundMillis` is what the first one may cost on a quiet machine.
+/// A fault that is injected into the primary. `targetMillis` is the maximum write gap of the first fault on an idle
+/// machine.
 public enum ColdFault {
     POSTMASTER_KILLED("postmaster killed", 500),
     SWITCHOVER("switchover", 500),
-    /// The lease (3 s) and what follows it.
+    /// The target covers the lease (3 s) and the failover that follows.
     HOST_LOST("host lost", 3_400),
-    /// While its host is busy. It takes no primary away, or should not: see [BusyHostRow].
+    /// Injected on an overloaded host, and must not cause a failover. See [BusyHostRow].
     AGENT_KILLED("agent killed, 8 busy processes", 0);
 
     private final String words;
@@ -25,8 +26,8 @@ public enum ColdFault {
         return boundMillis;
     }
 
-    /// What comes between the first and the fifth: the same, or where that takes long, what is quick and makes
-    /// every process do as much.
+    /// Returns the fault to inject between the first and the fifth. A slow fault is replaced with a fast one that
+    /// exercises the same code.
     ColdFault between() {
         return this == HOST_LOST ? POSTMASTER_KILLED : this;
     }

@@ -18,8 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 
-/// Five faults, one after the other, on a fleet that has met none yet, with a client that writes every ten
-/// milliseconds.
+/// Injects five consecutive faults into a newly started fleet, while a client writes every 10 ms.
 final class ColdFaultSeries {
 
     private static final Duration PATIENCE = Duration.ofSeconds(90);
@@ -37,7 +36,8 @@ final class ColdFaultSeries {
         this.failover = new FailoverApi(hosts.fleet().login());
     }
 
-    /// `settle` is how long the fleet has been whole before the first fault. Nothing of the fleet is of use after.
+    /// Runs one round. `settle` is how long the fleet is healthy before the first fault. The fleet is unusable
+    /// afterward.
     static ColdRound on(HostFleet hosts, ColdFault fault, Duration settle) {
         return new ColdFaultSeries(hosts).round(fault, settle);
     }
@@ -81,8 +81,8 @@ final class ColdFaultSeries {
         int explained = failover.explanations(cluster.name()).size();
         long begin = System.nanoTime();
         strike(fault, primary);
-        // no server is asked: a look costs the processors what the failover needs
-        await("rows from another server than " + primary.name(), () -> writesElsewhere(primary, client));
+        // Do not query the servers, because that would take CPU time from the failover.
+        await("writes on a server other than " + primary.name(), () -> writesElsewhere(primary, client));
         awaitRows(client);
         long gap = gapSince(begin, client);
         if (fault == ColdFault.HOST_LOST) {
@@ -106,10 +106,10 @@ final class ColdFaultSeries {
     static long gapSince(long begin, Writer client) {
         return WriteGap.longest(client.log(), begin, System.nanoTime())
                 .map(WriteGap::millis)
-                .orElseThrow(() -> new FleetException("the client wrote nothing"));
+                .orElseThrow(() -> new FleetException("The client wrote no rows"));
     }
 
-    /// Of the decision that was explained after the first `before`; none when it was not.
+    /// Returns the phase timings of the latest decision, or none if there are still only `before` explanations.
     private Map<String, Long> phases(int before) {
         List<Explanation> all = failover.explanations(cluster.name());
         return all.size() > before ? all.getFirst().phases() : Map.of();
@@ -140,7 +140,7 @@ final class ColdFaultSeries {
 
     private static void await(String what, BooleanSupplier condition) {
         if (!Deadline.in(PATIENCE).await(condition)) {
-            throw new FleetException("not within " + PATIENCE.toSeconds() + " s: " + what);
+            throw new FleetException("Timed out after " + PATIENCE.toSeconds() + " s waiting for " + what);
         }
     }
 

@@ -5,18 +5,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// What one fleet of fresh processes showed: its first fault and its fifth, PostgreSQL's own promotion without
-/// anybody of pgbaton in it, and the acknowledged rows that are missing in the end.
+/// The results of one newly started fleet: its first and fifth fault, the time of a promotion without pgbaton, and
+/// the number of acknowledged rows that were lost.
 public record ColdRound(ColdFault fault, FaultImpact first, FaultImpact fifth, long promotionMillis, long lost) {
 
-    /// One fault. `gapMillis` is the longest time without an acknowledged write, `phases` the milliseconds from the
-    /// moment the primary was last known well, as the failover service explains them; empty when it did not.
+    /// The effect of one fault. `gapMillis` is the longest time without an acknowledged write. `phases` holds the
+    /// milliseconds since the primary was last seen healthy, from the failover service's explanation, if there is
+    /// one.
     public record FaultImpact(long gapMillis, Map<String, Long> phases) {
         public FaultImpact {
             phases = Map.copyOf(phases);
         }
 
-        /// In the order of time.
+        /// Formats the gap and the phases in chronological order.
         String account() {
             List<String> steps = phases.entrySet().stream()
                     .sorted(Map.Entry.comparingByValue())
@@ -26,13 +27,13 @@ public record ColdRound(ColdFault fault, FaultImpact first, FaultImpact fifth, l
         }
     }
 
-    /// One line.
+    /// Returns a one-line summary.
     public String words() {
         return fault.words() + ": first " + first.account() + ", fifth " + fifth.account() + "; pg_promote alone "
                 + promotionMillis + " ms" + (lost == 0 ? "" : "; " + lost + " acknowledged rows lost");
     }
 
-    /// The medians of the steps, over the blows that have them.
+    /// Returns the median of each phase, over the faults that include it.
     static Map<String, Long> phases(List<FaultImpact> blows) {
         Map<String, Long> medians = new TreeMap<>();
         blows.stream()

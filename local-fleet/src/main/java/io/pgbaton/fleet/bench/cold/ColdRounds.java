@@ -15,8 +15,8 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/// Every fault on fleets of its own, each brought up for the round: no process has done anything before.
-/// `audience` hears of each round when it is over. `secured` fleets are as real ones are.
+/// Runs each fault on a newly started fleet, so that no process has warmed up. `secured` selects production
+/// security settings.
 public record ColdRounds(int rounds, Duration settle, boolean secured, Optional<Path> logs, ConsoleOutput terminal) {
 
     public List<ColdLine> rows(List<ColdFault> faults, Consumer<String> audience) {
@@ -34,7 +34,7 @@ public record ColdRounds(int rounds, Duration settle, boolean secured, Optional<
                                         played.computeIfAbsent(fault, _ -> new ArrayList<>())
                                                 .add(one);
                                     },
-                                    () -> audience.accept(fault.words() + ": this round could not be played"));
+                                    () -> audience.accept(fault.words() + ": this round failed to run"));
                 }
             }
             if (compared.size() < faults.size()) {
@@ -52,7 +52,7 @@ public record ColdRounds(int rounds, Duration settle, boolean secured, Optional<
         return new HostFleet.Shape(1, 1, Set.of(), "", secured);
     }
 
-    /// A round that cannot be played to its end is told and left out: the others count.
+    /// Logs and skips a round that fails, so that the other rounds are still reported.
     private <T> Optional<T> on(Network network, Path root, ColdFault fault, Function<HostFleet, T> round) {
         try (HostFleet fleet = HostFleet.on(network, root.resolve("fleet"), shape(), terminal)) {
             try {

@@ -8,8 +8,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
 
-/// One kind of fault in all its rounds: the gap of the first one that fresh processes met, and of the fifth.
-/// `missed` says what was slower than it should be on a quiet machine.
+/// The write gaps of the first and the fifth fault after startup, over all rounds of one fault type. `missed` lists
+/// the targets for an idle machine that were not met.
 public record ColdRow(
         String fault,
         int rounds,
@@ -27,16 +27,15 @@ public record ColdRow(
     public static final List<String> HEADINGS = List.of(
             "Fault",
             "First: median",
-            "longest",
+            "max",
             "Fifth: median",
-            "longest",
+            "max",
             "pg_promote alone",
             "First: frozen, answered, decided, promoted",
             "Fifth",
             "Rows lost",
             "");
 
-    /// How much slower the first may be than the fifth.
     private static final double FIRST_TO_FIFTH = 1.2;
 
     public ColdRow {
@@ -94,7 +93,7 @@ public record ColdRow(
                 steps(firstPhases),
                 steps(fifthPhases),
                 Long.toString(lost),
-                missed.isEmpty() ? "holds" : "missed");
+                missed.isEmpty() ? "passed" : "missed");
     }
 
     private static String steps(Map<String, Long> phases) {

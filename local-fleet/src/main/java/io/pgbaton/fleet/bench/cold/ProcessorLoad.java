@@ -5,11 +5,11 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Processes that each want a whole processor, until it is closed. Should this program die before, they end by
-/// themselves within a second or two.
+/// Runs processes that each saturate one CPU until this object is closed. If the JVM dies first, they exit within
+/// about two seconds.
 final class ProcessorLoad implements AutoCloseable {
 
-    /// Looks every now and then for the process that its first argument names.
+    /// Spins for as long as the process whose PID is the first argument exists.
     private static final String BUSY =
             "while [ -d /proc/$1 ]; do i=0; while [ $i -lt 100000 ]; do i=$((i+1)); done; done";
 
@@ -17,7 +17,7 @@ final class ProcessorLoad implements AutoCloseable {
 
     private ProcessorLoad() {}
 
-    /// `entrance` stands before the command, see [io.pgbaton.fleet.hosts.NetworkNamespace#entrance].
+    /// Starts the processes. For `commandPrefix`, see [io.pgbaton.fleet.hosts.NetworkNamespace#entrance].
     static ProcessorLoad of(int processes, List<String> entrance) {
         List<String> words = new ArrayList<>(entrance);
         words.addAll(whileAlive(ProcessHandle.current()));
@@ -32,7 +32,7 @@ final class ProcessorLoad implements AutoCloseable {
             return load;
         } catch (IOException e) {
             load.close();
-            throw new FleetException("cannot make load: " + e.getMessage(), e);
+            throw new FleetException("Cannot start the CPU load: " + e.getMessage(), e);
         }
     }
 

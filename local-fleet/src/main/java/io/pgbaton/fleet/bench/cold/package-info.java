@@ -1,4 +1,4 @@
-/// `./bench failover --cold`: the first fault of fresh processes beside the fifth of the same fleet.
+/// `./bench failover --cold`: compares the first fault after startup with the fifth on the same fleet.
 @NullMarked
 package io.pgbaton.fleet.bench.cold;
 

@@ -17,20 +17,20 @@ import java.util.function.Function;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/// What every bench has: a fleet to measure, and a way to show what came out.
+/// Options and helpers that all benchmarks share: selecting or starting a fleet, and printing results.
 public final class BenchSetup {
 
     @Mixin
     private FleetChoice choice = new FleetChoice();
 
-    @Option(names = "--json", description = "print one JSON list and nothing else to standard output")
+    @Option(names = "--json", description = "print only a JSON array to standard output")
     private boolean json;
 
     public void measure(Function<Fleet, List<Measurement>> measurement) {
         show(with(measurement));
     }
 
-    /// What `measurement` finds on the sandbox that is up, or on one of its own.
+    /// Runs `measurement` on the running sandbox, or on a temporary one.
     public <T> T with(Function<Fleet, T> measurement) {
         return on(FleetPlan.usual(FleetPlan.DEFAULT_BASE_PORT, 1), measurement);
     }
@@ -49,12 +49,12 @@ public final class BenchSetup {
         }
     }
 
-    /// The same on a fleet that is `secured`, or on one that is not.
+    /// Runs `measurement` on a secured or an insecure fleet.
     public <T> T with(boolean secured, Function<Fleet, T> measurement) {
         FleetFolder folder = choice.folder();
         if (Fleet.isUp(folder) && Fleet.open(folder).plan().secured() != secured) {
-            throw new FleetException("the sandbox that is up is " + (secured ? "not secured" : "secured")
-                    + ": after ./sandbox down this bench brings up what it measures");
+            throw new FleetException("The running sandbox is " + (secured ? "not secured" : "secured")
+                    + ". Run ./sandbox down, so that the benchmark can start the fleet that it needs.");
         }
         FleetPlan plan = FleetPlan.usual(FleetPlan.DEFAULT_BASE_PORT, 1);
         return on(secured ? plan : plan.insecure(), measurement);
@@ -64,7 +64,7 @@ public final class BenchSetup {
         return ConsoleOutput.standard().aside();
     }
 
-    /// The same as values or as a table, whatever was asked for.
+    /// Prints `values` as JSON if `--json` is set, and `table` otherwise.
     public void show(List<?> values, List<List<String>> table) {
         ConsoleOutput terminal = ConsoleOutput.standard();
         if (json) {
@@ -79,7 +79,7 @@ public final class BenchSetup {
         for (Measurement figure : figures) {
             rows.add(List.of(
                     figure.what(),
-                    // a ratio of 0.45 must not read as the 0.5 that is aimed at
+                    // Use two decimals, so that a ratio of 0.45 is not rounded to a target of 0.5.
                     String.format(
                             Locale.ROOT, figure.value() < 10 ? "%,.2f %s" : "%,.1f %s", figure.value(), figure.unit()),
                     figure.aim()));

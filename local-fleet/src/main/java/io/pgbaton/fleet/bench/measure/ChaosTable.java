@@ -10,12 +10,12 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/// What came of the scenarios, a row each.
+/// Formats scenario results as progress lines and as a table.
 public final class ChaosTable {
 
     private ChaosTable() {}
 
-    /// One outcome as it comes.
+    /// Formats one result as a progress line.
     public static String line(ScenarioResult outcome) {
         if (!outcome.skipped().isEmpty()) {
             return outcome.scene() + " is skipped: " + outcome.skipped();
@@ -23,7 +23,7 @@ public final class ChaosTable {
         ClientImpact figures = outcome.figures();
         String verdict = Stream.concat(outcome.broken().stream(), outcome.late().stream())
                 .reduce((one, other) -> one + "; " + other)
-                .orElse("holds");
+                .orElse("passed");
         return String.format(
                 Locale.ROOT,
                 "%-32s gap %6d ms, %d handovers, %d lost, %d conflicts: %s%s",
@@ -36,14 +36,14 @@ public final class ChaosTable {
                 outcome.notes().isEmpty() ? "" : " (" + String.join("; ", outcome.notes()) + ")");
     }
 
-    /// The median gap of each scenario with the sum of what must never be.
+    /// Returns one row per scenario, with the median write gap and the total of safety violations.
     public static List<List<String>> rows(List<ScenarioResult> outcomes) {
         Map<String, List<ScenarioResult>> byScene = new LinkedHashMap<>();
         outcomes.forEach(outcome ->
                 byScene.computeIfAbsent(outcome.scene(), _ -> new ArrayList<>()).add(outcome));
         List<List<String>> rows = new ArrayList<>();
         rows.add(List.of(
-                "", "Fault", "Longest write gap", "Two writable", "Rows lost", "Handovers", "Whole again", "Verdict"));
+                "", "Fault", "Longest write gap", "Two writable", "Rows lost", "Handovers", "Recovery time", "Result"));
         byScene.values().forEach(same -> rows.add(row(same)));
         return rows;
     }
@@ -72,9 +72,9 @@ public final class ChaosTable {
             return "skipped";
         }
         if (broken > 0) {
-            return "FAILS (" + broken + " of " + same.size() + ")";
+            return "FAILED (" + broken + " of " + same.size() + ")";
         }
-        return late > 0 ? "late (" + late + " of " + same.size() + ")" : "holds";
+        return late > 0 ? "late (" + late + " of " + same.size() + ")" : "passed";
     }
 
     private static String millis(List<Long> figures) {

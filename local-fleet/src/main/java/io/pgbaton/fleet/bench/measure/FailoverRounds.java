@@ -10,8 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Plays every fault of the table on hosts of their own, those with the same settings on one fleet, which is
-/// `secured` as a real one or asks nobody who he is.
+/// Runs the faults on simulated hosts. Faults with the same agent settings share one fleet.
 public record FailoverRounds(int rounds, boolean shortened, boolean secured) {
 
     public List<FailoverRow> rows(List<FailoverFault> faults) {

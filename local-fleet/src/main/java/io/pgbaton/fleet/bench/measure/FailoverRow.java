@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/// What came of one fault in all its rounds. `conflicts` are writes that prove two writable servers; `missed` says
-/// what did not hold, or took longer than it should.
+/// The results of all rounds of one fault. `conflicts` counts writes that prove a split-brain, and `missed` lists
+/// failed checks and missed time targets.
 public record FailoverRow(
         String fault,
         int rounds,
@@ -26,12 +26,12 @@ public record FailoverRow(
     public static final List<String> HEADINGS = List.of(
             "Fault",
             "Longest write gap: median",
-            "longest",
+            "max",
             "Two writable at once",
             "Acknowledged rows lost",
-            "Whole again",
-            "Writes a second",
-            "Aim",
+            "Recovery time",
+            "Writes per second",
+            "Target",
             "");
 
     public FailoverRow {
@@ -67,7 +67,7 @@ public record FailoverRow(
                 millis(wholeMedianMillis),
                 Long.toString(writesPerSecond),
                 aim,
-                missedRounds == 0 ? "holds" : "missed in " + missedRounds + " of " + rounds);
+                missedRounds == 0 ? "passed" : "missed in " + missedRounds + " of " + rounds);
     }
 
     private static boolean missed(ScenarioResult outcome) {

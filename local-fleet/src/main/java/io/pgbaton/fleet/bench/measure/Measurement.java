@@ -1,4 +1,4 @@
 package io.pgbaton.fleet.bench.measure;
 
-/// One thing measured. `aim` says in words what it should be; empty when there is no such number.
+/// One benchmark result. `aim` describes the target value, and is empty if there is none.
 public record Measurement(String what, double value, String unit, String aim) {}

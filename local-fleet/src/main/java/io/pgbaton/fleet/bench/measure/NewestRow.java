@@ -2,14 +2,14 @@ package io.pgbaton.fleet.bench.measure;
 
 import io.pgbaton.fleet.postgres.PostgresServer;
 
-/// How far a history is, asked so that it costs nothing however large it is: the newest rows are the last ones of the
-/// newest partition.
+/// Measures how current the history database is. Reads only the end of the newest partition, so the cost does not
+/// depend on the database size.
 public record NewestRow(PostgresServer history) {
 
-    /// More than all monitors write in one transaction: what is not committed is not seen.
+    /// More pages than all monitors write in one transaction, because uncommitted rows are not visible.
     private static final int LAST_PAGES = 4_000;
 
-    /// Infinite without any row.
+    /// Returns the age of the newest sample, or infinity if there is none.
     public double ageSeconds() {
         String place = history.query("""
                 SELECT relname || ' ' || greatest(0, pg_relation_size(oid) / 8192 - %d) FROM pg_class

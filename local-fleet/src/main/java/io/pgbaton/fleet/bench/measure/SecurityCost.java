@@ -6,12 +6,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/// What certificates, signatures and TLS add to the time that clients cannot write: medians of both kinds of
-/// fleet.
+/// The write downtime that certificates, signatures and TLS add, as the medians of an insecure and a secured fleet.
 public record SecurityCost(String fault, long insecureMillis, long secureMillis, String aim) {
 
     private static final List<String> HEADINGS =
-            List.of("Cost of security", "Without", "With", "Ratio", "Difference", "Aim");
+            List.of("Security overhead", "Insecure", "Secured", "Ratio", "Difference", "Target");
 
     public static SecurityCost of(FailoverRow without, FailoverRow with, String aim) {
         return new SecurityCost(with.fault(), without.gapMedianMillis(), with.gapMedianMillis(), aim);
@@ -22,7 +21,7 @@ public record SecurityCost(String fault, long insecureMillis, long secureMillis,
                 "switchover, " + with.client(), without.gapMedianMillis(), with.gapMedianMillis(), "at most 1.1 times");
     }
 
-    /// Of the first fault and the fifth of fresh processes.
+    /// Compares the first and the fifth fault after startup.
     public static List<SecurityCost> ofCold(List<ColdLine> without, List<ColdLine> with) {
         List<SecurityCost> costs = new ArrayList<>();
         for (ColdLine line : with) {
@@ -31,12 +30,12 @@ public record SecurityCost(String fault, long insecureMillis, long secureMillis,
                         && same instanceof ColdRow insecure
                         && secured.fault().equals(insecure.fault())) {
                     costs.add(new SecurityCost(
-                            secured.fault() + ", the first",
+                            secured.fault() + ", first",
                             insecure.firstMedianMillis(),
                             secured.firstMedianMillis(),
                             ""));
                     costs.add(new SecurityCost(
-                            secured.fault() + ", the fifth",
+                            secured.fault() + ", fifth",
                             insecure.fifthMedianMillis(),
                             secured.fifthMedianMillis(),
                             ""));

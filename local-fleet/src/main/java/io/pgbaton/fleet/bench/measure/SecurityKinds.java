@@ -3,28 +3,28 @@ package io.pgbaton.fleet.bench.measure;
 import java.util.List;
 import picocli.CommandLine.Option;
 
-/// Whether a bench measures fleets with certificates, signatures and TLS, fleets without, or one of each.
+/// Options that select whether a benchmark measures a secured fleet, an insecure fleet or both.
 public final class SecurityKinds {
 
-    @Option(names = "--secure", description = "a fleet with certificates, signatures, TLS and logins (the default)")
+    @Option(names = "--secure", description = "use certificates, signatures, TLS and authentication (default)")
     private boolean secure;
 
-    @Option(names = "--insecure", description = "a fleet without any of that")
+    @Option(names = "--insecure", description = "disable all security features")
     private boolean insecure;
 
-    @Option(names = "--both", description = "one after the other, and what the difference is")
+    @Option(names = "--both", description = "measure both modes and report the difference")
     private boolean both;
 
     public boolean areCompared() {
         return both || (secure && insecure);
     }
 
-    /// Of those to measure, whether each is secured.
+    /// Returns, for each fleet to measure, whether it is secured.
     public List<Boolean> secured() {
         return areCompared() ? List.of(false, true) : List.of(!insecure);
     }
 
-    /// Whether anything was said about it.
+    /// Whether any of the options was given.
     public boolean areNamed() {
         return both || secure || insecure;
     }

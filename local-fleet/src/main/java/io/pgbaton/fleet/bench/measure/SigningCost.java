@@ -36,20 +36,20 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/// Signs and verifies what a fleet says, on one core, and prints the figures as one JSON list. A program of its
-/// own: it is compiled as the services are.
+/// Measures signing and verification on one core, and prints the results as a JSON array. Runs in a separate JVM,
+/// so that it gets the same JIT compiler settings as the services.
 public final class SigningCost {
 
     private static final String FLEET = "bench";
-    private static final String FIRST = ", the first one";
+    private static final String FIRST = " (first)";
     private static final int BATCH = 10_000;
     private static final int DECISIONS = 400;
-    /// What a large fleet says a second.
+    /// The heartbeat rate of a large fleet.
     private static final double A_SECOND = 30_000;
 
     private static final int NODES = 100;
     private static final int ROUNDS = 30;
-    /// These are for the compiler.
+    /// Rounds that warm up the JIT compiler and are not measured.
     private static final int UNCOUNTED = 10;
 
     private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
@@ -57,15 +57,15 @@ public final class SigningCost {
     private final BusClock clock = new BusClock(InstantSource.system());
     private long offset;
 
-    /// A node, and what it says.
-    @SuppressWarnings("ArrayRecordComponent") // bytes on their way, compared by nobody
+    /// A node and its serialized heartbeat.
+    @SuppressWarnings("ArrayRecordComponent") // instances are never compared
     private record Speaker(RecordSigner signer, byte[] cluster, byte[] heartbeat) {}
 
     public static void main(String[] arguments) {
         System.out.println(new String(JsonCodec.write(new SigningCost().measure()), StandardCharsets.UTF_8));
     }
 
-    /// Of the processor, in nanoseconds: other work on the machine costs nothing.
+    /// Returns the thread's CPU time, which other load on the machine does not affect.
     private static long now() {
         return THREADS.getCurrentThreadCpuTime();
     }
@@ -137,9 +137,9 @@ public final class SigningCost {
         double measured = (double) BATCH * (ROUNDS - UNCOUNTED);
         double busy = 100 * A_SECOND * verifying / 1e9 / measured;
         return List.of(
-                new Measurement("heartbeats signed", measured * 1e9 / signing, "a second", ""),
-                new Measurement("heartbeats verified", measured * 1e9 / verifying, "a second", "60,000"),
-                new Measurement("processor for 30,000 of them a second", busy, "%", "under 50"));
+                new Measurement("heartbeats signed", measured * 1e9 / signing, "per second", ""),
+                new Measurement("heartbeats verified", measured * 1e9 / verifying, "per second", "60,000"),
+                new Measurement("CPU to verify 30,000 per second", busy, "%", "under 50"));
     }
 
     private List<Measurement> decisions(LiveCredentials failover, LiveCredentials agent) {
@@ -160,10 +160,10 @@ public final class SigningCost {
             verifying.add((now() - signed) / 1e6);
         }
         return List.of(
-                new Measurement("a decision is signed" + FIRST, signing.getFirst(), "ms", ""),
-                new Measurement("a decision is signed", ofLaterOnes(signing), "ms", ""),
-                new Measurement("a decision is verified" + FIRST, verifying.getFirst(), "ms", ""),
-                new Measurement("a decision is verified", ofLaterOnes(verifying), "ms", ""));
+                new Measurement("decision signing" + FIRST, signing.getFirst(), "ms", ""),
+                new Measurement("decision signing", ofLaterOnes(signing), "ms", ""),
+                new Measurement("decision verification" + FIRST, verifying.getFirst(), "ms", ""),
+                new Measurement("decision verification", ofLaterOnes(verifying), "ms", ""));
     }
 
     private static double ofLaterOnes(List<Double> millis) {
@@ -175,7 +175,7 @@ public final class SigningCost {
 
     private RecordVerifier verifier(LiveCredentials reader) {
         return new RecordVerifier(reader, SignatureRules.all(SignatureRules.Mode.REQUIRE), clock, refused -> {
-            throw new FleetException("a good signature was refused: " + refused);
+            throw new FleetException("A valid signature was rejected: " + refused);
         });
     }
 
@@ -186,7 +186,7 @@ public final class SigningCost {
 
     private static void verify(RecordVerifier verifier, SignedRecord record) {
         if (!verifier.accepts(record)) {
-            throw new FleetException("a good signature was refused");
+            throw new FleetException("A valid signature was rejected");
         }
     }
 }

@@ -12,7 +12,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// A switchover for every step that can fail, and what the operator read of it.
+/// Makes each step of a switchover fail in turn, and reports the effect and the CLI output.
 public final class SwitchoverFaults {
 
     private static final ChaosSuite.Options OPTIONS = new ChaosSuite.Options(true, "", Optional.empty(), true);
@@ -34,7 +34,7 @@ public final class SwitchoverFaults {
     public static List<List<String>> table(List<ScenarioResult> outcomes) {
         List<List<String>> rows = new ArrayList<>();
         rows.add(List.of(
-                "At", "Fault", "Longest write gap", "Two writable", "Rows lost", "The console said", "Verdict"));
+                "Step", "Fault", "Longest write gap", "Two writable", "Rows lost", "CLI output", "Result"));
         outcomes.forEach(outcome -> rows.add(row(outcome)));
         return rows;
     }
@@ -51,10 +51,10 @@ public final class SwitchoverFaults {
                 Stream.concat(Stream.of(outcome.skipped()), outcome.broken().stream())
                         .filter(words -> !words.isEmpty())
                         .reduce((one, other) -> one + "; " + other)
-                        .orElse("holds"));
+                        .orElse("passed"));
     }
 
-    /// `switchover-stopping-agent-killed` strikes at `stopping`.
+    /// Extracts the step from the scenario name: `stopping` from `switchover-stopping-agent-killed`.
     private static String stepOf(ScenarioResult outcome) {
         return outcome.scene().split("-", -1)[1];
     }

@@ -5,8 +5,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 
-/// What all switchovers of one client came to. `gap99Millis` is the 99th percentile by nearest rank: of less than a
-/// hundred the longest one. `errors` are the messages that the client's user would have seen.
+/// The results of all switchovers for one client. `gap99Millis` is the nearest-rank p99, which is the maximum for
+/// fewer than 100 samples. `errors` are the error messages that the client received.
 public record SwitchoverRow(
         String client,
         int switchovers,
@@ -20,11 +20,11 @@ public record SwitchoverRow(
             "Client",
             "Switchovers",
             "Write gap: median",
-            "99 %",
-            "shortest",
+            "p99",
+            "min",
             "Client errors",
             "Acknowledged rows lost",
-            "Aim");
+            "Target");
 
     public SwitchoverRow {
         errors = List.copyOf(errors);

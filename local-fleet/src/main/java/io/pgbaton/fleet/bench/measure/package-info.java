@@ -1,5 +1,4 @@
-/// What the commands of `./bench` share: a fleet to measure, rounds of faults on it, and the rows that come of
-/// them.
+/// Shared code of the `./bench` commands: fleet setup, rounds of faults (including cold starts) and result tables.
 @NullMarked
 package io.pgbaton.fleet.bench.measure;
 

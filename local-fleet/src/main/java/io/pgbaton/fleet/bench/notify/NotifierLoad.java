@@ -26,7 +26,7 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
-/// Events for a notifier, and the receiver of what it makes of them.
+/// Publishes events for a notifier and receives the resulting webhooks.
 public final class NotifierLoad implements AutoCloseable {
 
     public static final int SUBSCRIPTIONS = 20;
@@ -50,7 +50,8 @@ public final class NotifierLoad implements AutoCloseable {
         return receiver.url();
     }
 
-    /// Twenty subscriptions to all clusters of the load, and one to a quiet cluster; with the secret beside them.
+    /// Writes the subscription file and its secret: 20 subscriptions to all load clusters, and one to an idle
+    /// cluster.
     public Path write(Path folder) {
         String all = IntStream.range(0, SUBSCRIPTIONS)
                 .mapToObj(i -> subscription("load-" + i, "load-*"))
@@ -72,8 +73,8 @@ public final class NotifierLoad implements AutoCloseable {
                 """.formatted(name, clusters, receiver.url(), name, name);
     }
 
-    /// Milliseconds from an event to its webhook, one after the other while nothing else happens. The first
-    /// waits until there is a notifier.
+    /// Returns the milliseconds from each event to its webhook, sending one event at a time. The first value
+    /// includes waiting for the notifier to start.
     public List<Double> oneByOne(int events) throws InterruptedException {
         List<Double> millis = new ArrayList<>();
         for (int i = 0; i < events; i++) {
@@ -87,7 +88,7 @@ public final class NotifierLoad implements AutoCloseable {
         return millis;
     }
 
-    /// Webhooks in a second, from the first event on the bus to the last webhook.
+    /// Returns webhooks per second, measured from the first published event to the last webhook.
     public double atOnce(int events) throws InterruptedException {
         long wanted = receiver.posts() + (long) events * SUBSCRIPTIONS;
         long begun = System.nanoTime();
@@ -101,7 +102,7 @@ public final class NotifierLoad implements AutoCloseable {
     private void arrive(long wanted) throws InterruptedException {
         if (!receiver.await(wanted, PATIENCE)) {
             throw new FleetException(
-                    "the notifier is " + (wanted - receiver.posts()) + " webhooks short after " + PATIENCE);
+                    (wanted - receiver.posts()) + " webhooks were not delivered within " + PATIENCE);
         }
     }
 
@@ -115,7 +116,7 @@ public final class NotifierLoad implements AutoCloseable {
                 new ClusterEvent.Outcome(
                         true,
                         kind.severity(),
-                        "the server of n2 is what this says",
+                        "The server state of n2 changed",
                         Map.of("lsn", "0/5000060", "timeline", "5")));
         var _ = producer.send(new ProducerRecord<>(
                 Topic.EVENTS.topicName(), cluster.getBytes(StandardCharsets.UTF_8), JsonCodec.write(event)));

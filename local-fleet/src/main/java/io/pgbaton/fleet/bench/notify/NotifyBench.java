@@ -24,8 +24,8 @@ import picocli.CommandLine.Option;
 @Command(
         name = "notify",
         description =
-                "How many webhooks the notifier sends in a second when many events come at once, beside a bare loop over"
-                        + " the same HTTP client, and how soon one is there when nothing else happens. Needs no fleet.",
+                "Measures the notifier's webhook throughput, compared with a plain loop over the same HTTP client, and"
+                        + " its delivery latency when idle. Does not require a fleet.",
         mixinStandardHelpOptions = true)
 public final class NotifyBench implements Runnable {
 
@@ -41,7 +41,7 @@ public final class NotifyBench implements Runnable {
             names = "--events",
             paramLabel = "N",
             description =
-                    "events, each for " + NotifierLoad.SUBSCRIPTIONS + " subscriptions (default: ${DEFAULT-VALUE})")
+                    "number of events, each matching " + NotifierLoad.SUBSCRIPTIONS + " subscriptions (default: ${DEFAULT-VALUE})")
     private int events = 10_000;
 
     @Override
@@ -62,7 +62,7 @@ public final class NotifyBench implements Runnable {
                 throw new FleetException(e.getMessage() + "\n" + Folders.lastLinesOf(folder.resolve(LOG), 10), e);
             }
         } catch (IOException e) {
-            throw new FleetException("cannot start a notifier: " + e.getMessage(), e);
+            throw new FleetException("Cannot start the notifier: " + e.getMessage(), e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -95,18 +95,18 @@ public final class NotifyBench implements Runnable {
     }
 
     private List<Measurement> measure(Installation installation, NotifierLoad load) throws InterruptedException {
-        // whatever is measured has been done often before
+        // Warm up.
         load.oneByOne(SINGLE);
         load.atOnce(events * 2);
         List<Double> single = load.oneByOne(SINGLE).stream().sorted().toList();
         double notifier = load.atOnce(events);
         double bare = bareLoop(installation, load.url());
         return List.of(
-                new Measurement("webhooks by a bare loop", bare, "a second", ""),
-                new Measurement("webhooks by the notifier", notifier, "a second", ""),
-                new Measurement("notifier to bare loop", notifier / bare, "", "0.5"),
+                new Measurement("webhooks, bare loop", bare, "per second", ""),
+                new Measurement("webhooks, notifier", notifier, "per second", ""),
+                new Measurement("notifier / bare loop", notifier / bare, "", "0.5"),
                 new Measurement("event to webhook, median", single.get(SINGLE / 2), "ms", ""),
-                new Measurement("event to webhook, 99 of 100", single.get(SINGLE * 99 / 100), "ms", "100"));
+                new Measurement("event to webhook, p99", single.get(SINGLE * 99 / 100), "ms", "100"));
     }
 
     private double bareLoop(Installation installation, String url) {

@@ -10,8 +10,7 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 
-/// Takes HTTP requests and counts them. It reads no more of them than it has to, so that the sender's work is
-/// measured and not the receiver's.
+/// Accepts and counts HTTP requests. Parses as little as possible, so that the benchmark measures the sender.
 final class PostCounter implements AutoCloseable {
 
     private static final byte[] ANSWER = "HTTP/1.1 204 No Content\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
@@ -42,7 +41,7 @@ final class PostCounter implements AutoCloseable {
                 caller.setTcpNoDelay(true);
                 Thread.ofPlatform().name("post-counter-caller").daemon().start(() -> serve(caller));
             } catch (IOException e) {
-                // closed, or a caller that hung up at once
+                // The server was closed, or the client disconnected immediately.
             }
         }
     }
@@ -63,11 +62,11 @@ final class PostCounter implements AutoCloseable {
                 }
             }
         } catch (IOException e) {
-            // he hung up
+            // The client disconnected.
         }
     }
 
-    /// False at the end of the stream.
+    /// Returns false at the end of the stream.
     private static boolean readLine(InputStream in, StringBuilder line) throws IOException {
         line.setLength(0);
         for (int next = in.read(); next >= 0; next = in.read()) {
@@ -82,7 +81,8 @@ final class PostCounter implements AutoCloseable {
     }
 
     private synchronized void count() {
-        // not at each one: nobody waits while the bare loop runs, which would be spared that
+        // Notify only at the target count. The bare loop has no waiter, so notifying on each request would favor
+        // it.
         if (++posts == awaited) {
             notifyAll();
         }
@@ -92,7 +92,7 @@ final class PostCounter implements AutoCloseable {
         return posts;
     }
 
-    /// False when there are not as many within `patience`.
+    /// Waits for `expected` requests in total. Returns false on timeout.
     synchronized boolean await(long wanted, Duration patience) throws InterruptedException {
         long end = System.nanoTime() + patience.toNanos();
         awaited = wanted;

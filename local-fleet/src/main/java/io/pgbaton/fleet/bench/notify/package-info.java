@@ -1,4 +1,4 @@
-/// How much the notifier gets done, and how soon: events on a bus of its own, webhooks at the other end.
+/// Measures the notifier's throughput and latency, from events on a dedicated broker to webhooks.
 @NullMarked
 package io.pgbaton.fleet.bench.notify;
 
