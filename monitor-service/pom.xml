@@ -8,7 +8,7 @@
   </parent>
   <artifactId>monitor-service</artifactId>
   <name>pgbaton monitor-service</name>
-  <description>What has been, and how it looks: history in PostgreSQL, REST, server-sent events, the fleet's page</description>
+  <description>Monitor service: history database, REST API, server-sent events, metrics and web UI</description>
 
   <properties>
     <keycloak.version>26.7.3</keycloak.version>
@@ -88,7 +88,7 @@
       <groupId>org.postgresql</groupId>
       <artifactId>postgresql</artifactId>
     </dependency>
-    <!-- only for the compiler: the driver's classes carry its annotations -->
+    <!-- Compile time only: the driver's classes use these annotations. -->
     <dependency>
       <groupId>org.checkerframework</groupId>
       <artifactId>checker-qual</artifactId>
@@ -202,7 +202,7 @@
       <resource>
         <directory>src/main/resources</directory>
       </resource>
-      <!-- the versions in the paths of the web jars, said once in the parent -->
+      <!-- Inserts the WebJar versions from the parent POM into the asset paths. -->
       <resource>
         <directory>src/main/filtered</directory>
         <filtering>true</filtering>
@@ -213,7 +213,7 @@
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
           <compilerArgs combine.children="append">
-            <!-- MicroProfile OpenAPI's classes carry OSGi annotations that nobody here has -->
+            <!-- MicroProfile OpenAPI uses OSGi annotations that are not on the class path. -->
             <arg>-Xlint:-classfile</arg>
           </compilerArgs>
         </configuration>
@@ -226,7 +226,7 @@
   </build>
 
   <profiles>
-    <!-- A real provider of logins, for the long tests: 170 MB. -->
+    <!-- A real OIDC provider (170 MB) for the long tests. -->
     <profile>
       <id>provider-of-logins</id>
       <activation>

@@ -4,7 +4,7 @@ import { openDialog } from "./dialog.js";
 
 const ASK_AGAIN_MS = 400;
 const LONGEST_MS = 10 * 60_000;
-const BY = "the page";
+const BY = "web UI";
 
 const freshId = () => [...crypto.getRandomValues(new Uint8Array(16))].map((byte) => byte.toString(16).padStart(2, "0")).join("");
 const pause = (ms) => new Promise((done) => setTimeout(done, ms));
@@ -20,8 +20,8 @@ async function ask(cluster, wish, dryRun, tell = () => {}) {
     status = await get("/api/v1/requests/" + status.id).catch(() => status);
   }
   const lines = linesOf(status);
-  return status.state === "RUNNING" ? { good: null, lines: [...lines, "It goes on; the events say when it is done."] }
-    : { good: status.state === "DONE", lines: lines.length ? lines : [status.state === "DONE" ? "Done." : "Refused."] };
+  return status.state === "RUNNING" ? { good: null, lines: [...lines, "The request is still running. Check the events for the result."] }
+    : { good: status.state === "DONE", lines: lines.length ? lines : [status.state === "DONE" ? "Request completed." : "Request rejected."] };
 }
 
 const linesOf = (status) => (status.steps ?? []).map((step) => step.text);
@@ -33,7 +33,7 @@ async function cleanUp(cluster, { days }, dryRun, tell = () => {}) {
     const done = await post("/api/v1/history/cleanup", { cluster, keepDays: Number(days), asked: { by: BY, dryRun },
       deletedBefore: deleted });
     deleted += done.samples;
-    const line = `${deleted.toLocaleString()} samples older than ${days} days ${dryRun ? "would go" : "are gone"}.`;
+    const line = `${deleted.toLocaleString()} samples older than ${days} days ${dryRun ? "would be deleted" : "were deleted"}.`;
     if (dryRun || done.complete) return { good: true, lines: [line] };
     tell([line]);
   }
@@ -47,36 +47,36 @@ const inHours = (hours) => new Date(Date.now() + hours * 3600_000).toISOString()
 const WISHES = {
   switchover: {
     title: "Switch over",
-    text: "The primary is stopped cleanly and a standby promoted. Clients wait for a moment.",
+    text: "Shuts down the primary cleanly and promotes a standby. Writes are briefly unavailable.",
     fields: () => [
-      { name: "to", label: "New primary", options: [["", "the best standby"], ...standbys()] },
-      ...(isAdmin() ? [{ name: "force", type: "checkbox", label: "Also if that costs clients more than a moment" }] : [])],
+      { name: "to", label: "New primary", options: [["", "Best available standby"], ...standbys()] },
+      ...(isAdmin() ? [{ name: "force", type: "checkbox", label: "Force the switchover even if it may cause a longer outage" }] : [])],
     wish: ({ to, force }) => ({ type: "switchover", ...(to && { to: Number(to) }), ...(force && { force }) }),
   },
   pause: {
     title: "Pause",
-    text: "No failover begins by itself until the pause ends. What people ask for is still done.",
+    text: "Disables automatic failover until the pause ends. Operator requests are still executed.",
     fields: () => [
       { name: "reason", label: "Reason", required: true, maxlength: 200 },
-      { name: "hours", label: "For", options: [["1", "1 hour"], ["4", "4 hours"], ["24", "a day"], ["", "until somebody resumes"]] }],
+      { name: "hours", label: "Duration", options: [["1", "1 hour"], ["4", "4 hours"], ["24", "1 day"], ["", "Until resumed"]] }],
     wish: ({ reason, hours }) => ({ type: "pause", reason, ...(hours && { until: inHours(hours) }) }),
   },
   resume: {
     title: "Resume",
-    text: "The pause ends: a lost primary is replaced by itself again.",
+    text: "Ends the pause and enables automatic failover.",
     wish: () => ({ type: "resume" }),
   },
   acknowledge: {
     title: "Acknowledge",
-    text: "Somebody has taken note of the last failover: the next one need not wait.",
+    text: "Acknowledges the last failover, so that the next automatic failover is not delayed.",
     wish: () => ({ type: "acknowledge" }),
   },
 };
 
 function open(cluster, action) {
   if (action === "cleanup") {
-    openDialog({ title: `Clean up the history of ${cluster}`, text: "Old samples of lag are deleted before their time. Events stay.",
-      button: "Delete", fields: [{ name: "days", type: "number", label: "Keep days", value: 30, min: 0, max: 36500, required: true }],
+    openDialog({ title: `Clean up the history of ${cluster}`, text: "Deletes old replication lag samples before their retention period ends. Events are kept.",
+      button: "Delete", fields: [{ name: "days", type: "number", label: "Days to keep", value: 30, min: 0, max: 36500, required: true }],
       check: (values) => cleanUp(cluster, values, true), act: (values, tell) => cleanUp(cluster, values, false, tell) });
     return;
   }

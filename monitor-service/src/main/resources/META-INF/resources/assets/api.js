@@ -12,11 +12,11 @@ async function answerOf(response) {
   if (response.status === 401) logIn();
   const body = await response.json().catch(() => null);
   if (response.ok) return body;
-  throw new Refused(body?.detail ?? body?.error ?? `the service answered ${response.status}`);
+  throw new Refused(body?.detail ?? body?.error ?? `The request failed with HTTP status ${response.status}.`);
 }
 
 async function ask(path, options) {
-  const response = await fetch(path, options).catch(() => { throw new Refused("the monitor service does not answer"); });
+  const response = await fetch(path, options).catch(() => { throw new Refused("Cannot reach the monitor service."); });
   return { body: await answerOf(response), response };
 }
 

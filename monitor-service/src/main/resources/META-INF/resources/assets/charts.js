@@ -1,7 +1,8 @@
 // What was measured, over time: charts with one time axis, and the events on it.
 import { get, getRows, keepInAddress, query } from "./api.js";
 import { absolute, bytes, el, sign } from "./dom.js";
-import { meaning, signOf } from "./eventlist.js";
+import { signOf } from "./eventlist.js";
+import { eventTitle } from "./eventtext.js";
 
 const RANGES = { "15min": 900, "1h": 3600, "6h": 21600, "24h": 86400, "7d": 604800, "30d": 2592000, "90d": 7776000 };
 const WORDS = { "15min": "15 min", "1h": "1 h", "6h": "6 h", "24h": "24 h", "7d": "7 days", "30d": "30 days", "90d": "90 days" };
@@ -20,10 +21,10 @@ const share = (value) => (value == null ? "–" : value.toFixed(0) + " %");
 /** `least`: a scale that ends there at least, so that noise stays flat. */
 const MEASURES = [
   { title: "Replication lag", height: 190, least: 65536, says: bytes, of: (node) => node.lagBytes },
-  { title: "Log written a second", height: 110, least: 1024, says: bytes, of: (node) => node.walBytesPerSecond },
-  { title: "Disk in use", height: 110, least: 100, says: share, steps: [50], of: (node) => node.diskFreeBytes?.map((free, i) =>
+  { title: "WAL rate (per second)", height: 110, least: 1024, says: bytes, of: (node) => node.walBytesPerSecond },
+  { title: "Disk usage", height: 110, least: 100, says: share, steps: [50], of: (node) => node.diskFreeBytes?.map((free, i) =>
     (free == null || !node.diskSizeBytes[i] ? null : 100 - (100 * free) / node.diskSizeBytes[i])) },
-  { title: "Log held back by slots", height: 110, least: 1 << 20, says: bytes, of: (node) => node.retainedWalBytes },
+  { title: "WAL retained by slots", height: 110, least: 1 << 20, says: bytes, of: (node) => node.retainedWalBytes },
 ];
 
 const clock = new Intl.DateTimeFormat(undefined, { hour: "2-digit", minute: "2-digit", hourCycle: "h23" });
@@ -70,11 +71,11 @@ export class Charts {
     const [from, to] = this.#window().map((second) => new Date(second * 1000).toISOString());
     const period = { from, to };
     const series = get(`/api/v1/clusters/${this.#cluster}/series` + query({ ...period, points: POINTS }));
-    const events = getRows("/api/v1/events" + query({ ...period, cluster: this.#cluster, severity: "notice", limit: 300 }));
+    const events = getRows("/api/v1/events" + query({ ...period, cluster: this.#cluster, severity: "notice", audit: false, limit: 300 }));
     this.#note.textContent = this.#zoom ? `${absolute(Date.parse(from))} to ${absolute(Date.parse(to))}` : "";
     this.#events = await events.then(({ rows }) => rows, () => []);
     await series.then((known) => { this.#nodes = known.nodes.map((node) => ({ ...node, live: [node.at, node.lagBytes] })); },
-      (problem) => { this.#note.textContent = problem.message + "; lag is live from now on"; });
+      (problem) => { this.#note.textContent = "Showing live lag only: " + problem.message; });
     this.#draw();
   }
 
@@ -126,9 +127,9 @@ export class Charts {
   #summary(measure) {
     const most = this.#nodes.map((node) => {
       const values = (measure.of(node) ?? []).filter((value) => value != null);
-      return values.length ? `${node.name} at most ${measure.says(Math.max(...values))}` : "";
+      return values.length ? `${node.name} peaked at ${measure.says(Math.max(...values))}` : "";
     });
-    return measure.title + ": " + (most.filter(Boolean).join(", ") || "nothing known");
+    return measure.title + ": " + (most.filter(Boolean).join(", ") || "no data");
   }
 
   #chart(measure, place, isLast) {
@@ -202,7 +203,7 @@ export class Charts {
     const times = events.map((event) => Date.parse(event.at));
     const around = { cluster: this.#cluster, from: new Date(Math.min(...times) - 60_000).toISOString(),
       to: new Date(Math.max(...times) + 60_000).toISOString() };
-    const words = meaning(worst.subject.kind) + (events.length > 1 ? `, and ${events.length - 1} more` : "")
+    const words = eventTitle(worst.subject.kind) + (events.length > 1 ? `, and ${events.length - 1} more` : "")
       + ", " + absolute(Date.parse(worst.at));
     const mark = el("li.s-" + worst.outcome.severity.toLowerCase(), {},
       el("a", { href: "/events" + query(around), title: words, "aria-label": words }, sign(signOf(worst))));

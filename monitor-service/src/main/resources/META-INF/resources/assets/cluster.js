@@ -8,7 +8,7 @@ import { showDecisions } from "./decisions.js";
 const { cluster } = document.getElementById("cluster").dataset;
 const decisions = document.getElementById("decisions");
 const nameOf = (id) => document.querySelector(`#topology [data-node="${id}"]`)?.dataset.name ?? "node " + id;
-const events = new EventList(document.getElementById("events"), (_, node) => (node ? nameOf(node) : ""));
+const events = new EventList(document.getElementById("events"), (_, node) => (node ? nameOf(node) : ""), nameOf);
 const charts = new Charts(cluster);
 
 const refresh = atMostOnceASecond(() => {
@@ -23,5 +23,5 @@ hearAt(document.getElementById("news"), ["happened", "lag"], (name, data) => {
 });
 offerActions(cluster);
 charts.load();
-events.show(`/api/v1/events?cluster=${cluster}&limit=40`).catch(() => {});
+events.show(`/api/v1/events?cluster=${cluster}&audit=false&limit=40`).catch(() => {});
 showDecisions(decisions, cluster).catch(() => {});

@@ -4,14 +4,14 @@ import { absolute, bytes, el, millis, sign, when } from "./dom.js";
 
 /** In their order; each lasts from the one before it. */
 const PHASES = [
-  ["detected", "The loss was noticed"],
-  ["frozen", "Standbys were told to stand still"],
-  ["answered", "The first one promised"],
-  ["decided", "The next primary was chosen"],
-  ["promoted", "It accepts writes"],
+  ["detected", "Failure detected"],
+  ["frozen", "Replication stopped on standbys"],
+  ["answered", "First standby responded"],
+  ["decided", "New primary elected"],
+  ["promoted", "Primary accepting writes"],
 ];
-const KINDS = { FAILOVER: "Failover", SWITCHOVER: "Switchover", REAFFIRMED: "The same primary again",
-  REFUSED: "Nothing was done", HALTED: "Halted" };
+const KINDS = { FAILOVER: "Failover", SWITCHOVER: "Switchover", REAFFIRMED: "Primary retained",
+  REFUSED: "No action taken", HALTED: "Halted" };
 
 function stepsOf({ phases = {}, answers = [] }) {
   const steps = [];
@@ -20,7 +20,7 @@ function stepsOf({ phases = {}, answers = [] }) {
     if (phases[name] == null) continue;
     steps.push({ words, from, to: phases[name] });
     if (name === "answered") {
-      for (const one of answers) steps.push({ words: one.name + " promised", from: phases.frozen ?? from, to: one.readMillis, why: one.steps });
+      for (const one of answers) steps.push({ words: one.name + " responded", from: phases.frozen ?? from, to: one.readMillis, why: one.steps });
     }
     from = phases[name];
   }
@@ -45,14 +45,14 @@ function timeline(explained) {
 function costs({ decided, phases = {} }) {
   const gap = decided.change.gapBytes;
   const nobody = decided.change.chosen == null;
-  const away = nobody ? "No node was promoted: clients cannot write."
+  const away = nobody ? "No node was promoted, so writes are unavailable."
     : decided.reason === "PRIMARY_CAME_BACK" ? "The primary kept its role."
       : phases.promoted == null ? "The duration of the outage is unknown."
-        : decided.kind === "SWITCHOVER" ? `Clients waited for ${millis(phases.promoted)}.`
-          : `Clients could not write for ${millis(phases.promoted)}.`;
-  const lost = gap == null ? "Whether anything is missing is not known."
-    : gap === 0 ? "Nothing that the old primary is known to have written is missing."
-      : `${bytes(gap)} of the old primary's log ${nobody ? "would be" : "are"} missing.`;
+        : decided.kind === "SWITCHOVER" ? `Writes were paused for ${millis(phases.promoted)}.`
+          : `Writes were unavailable for ${millis(phases.promoted)}.`;
+  const lost = gap == null ? "The amount of data loss is unknown."
+    : gap === 0 ? "No data loss was detected."
+      : `${bytes(gap)} of the old primary's WAL ${nobody ? "would be" : "was"} lost.`;
   return el("p.costs", {}, sign(nobody || gap > 0 ? "triangle" : "check"), el("span", {}, away + " " + lost));
 }
 
@@ -63,9 +63,9 @@ function candidates(explained) {
 }
 
 function evidence(explained) {
-  return el("details", {}, el("summary", {}, "What was known"), el("ul.evidence", {}, ...(explained.evidence ?? []).map((one) =>
+  return el("details", {}, el("summary", {}, "Evidence"), el("ul.evidence", {}, ...(explained.evidence ?? []).map((one) =>
     el("li", {}, el("b", {}, one.name ?? "node " + one.observer), " " + (one.says ?? ""),
-      el("span.sub", {}, one.ageMillis == null ? "never heard" : millis(one.ageMillis) + " old")))));
+      el("span.sub", {}, one.ageMillis == null ? "no heartbeat received" : millis(one.ageMillis) + " old")))));
 }
 
 function account(explained) {
@@ -91,6 +91,6 @@ export async function showDecisions(place, cluster) {
     buttons.forEach((button, i) => button.setAttribute("aria-pressed", String(all[i] === one)));
     shown.replaceChildren(account(one));
   };
-  place.replaceChildren(el("div.ranges", { role: "group", "aria-label": "Which decision" }, ...buttons), shown);
+  place.replaceChildren(el("div.ranges", { role: "group", "aria-label": "Select a decision" }, ...buttons), shown);
   choose(all[0]);
 }

@@ -23,7 +23,7 @@ function valuesOf(form) {
  */
 export function openDialog({ title, text, fields = [], button, check, act }) {
   const outcome = el("ul.outcome", { "aria-live": "polite", "data-testid": "outcome" });
-  const heading = el("h3", {}, "What would happen");
+  const heading = el("h3", {}, "Preview");
   const cancel = el("button", { type: "button", click: () => dialog.close() }, "Cancel");
   const go = el("button.go", { type: "submit", disabled: true, "data-testid": "go" }, button);
   const form = el("form", {}, el("h2", { id: "dialog-title" }, title), el("p.sub", {}, text), ...fields.map(field),
@@ -41,10 +41,10 @@ export function openDialog({ title, text, fields = [], button, check, act }) {
     const own = ++asked;
     go.disabled = true;
     if (!form.checkValidity()) {
-      say({ good: null, lines: ["Fill in what is missing."] });
+      say({ good: null, lines: ["Complete the required fields."] });
       return;
     }
-    say({ good: null, lines: ["Asking…"] });
+    say({ good: null, lines: ["Checking…"] });
     const answer = await check(valuesOf(form)).catch((problem) => ({ good: false, lines: [problem.message] }));
     // another answer is on its way for what stands there now
     if (own !== asked) return;
@@ -58,9 +58,9 @@ export function openDialog({ title, text, fields = [], button, check, act }) {
     const values = valuesOf(form);
     asked++;
     for (const input of form.elements) input.disabled = input !== cancel;
-    heading.textContent = "What happens";
+    heading.textContent = "Progress";
     cancel.textContent = "Close";
-    say({ good: null, lines: ["Asked for."] });
+    say({ good: null, lines: ["Request submitted."] });
     say(await act(values, (lines) => say({ good: null, lines })).catch((problem) => ({ good: false, lines: [problem.message] })));
   }
 

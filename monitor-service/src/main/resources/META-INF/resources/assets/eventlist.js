@@ -1,40 +1,36 @@
 // Events as a list that grows at both ends: the newest on top as they happen, older ones below when asked for.
 import { getRows } from "./api.js";
-import { capital, el, sign, when } from "./dom.js";
+import { el, sign, when } from "./dom.js";
+import { eventDetails, eventTitle } from "./eventtext.js";
 
 const SIGNS = { INFO: "dot", NOTICE: "check", WARNING: "triangle", ERROR: "cross", CRITICAL: "octagon" };
 
-/** What a kind means, from the page's list; one of another version is called by its name. */
-export function meaning(kind) {
-  const known = document.querySelector(`#kinds option[value="${CSS.escape(kind)}"]`);
-  return capital(known?.label ?? kind.replaceAll("_", " "));
-}
-
 export const signOf = (event) => SIGNS[event.outcome.severity] ?? "dot";
 
-function line(event, nameOf) {
+function line(event, nameOf, nodeName) {
   const { kind, node } = event.subject;
   const severity = event.outcome.severity.toLowerCase();
   return el("li.s-" + severity, { "data-testid": "event", "data-id": event.id, "data-kind": kind,
     "data-severity": severity },
   el("span.dot", {}, sign(signOf(event))),
   el("div.what", {},
-    el("p.title", {}, el("b", {}, meaning(kind)), el("span.who", {}, nameOf(event, node)), el("span.sev", {}, severity)),
-    el("p.details", {}, event.outcome.details), el("p.kind", {}, kind)),
+    el("p.title", {}, el("b", {}, eventTitle(kind)), el("span.who", {}, nameOf(event, node)), el("span.sev", {}, severity)),
+    el("p.details", {}, eventDetails(event, nodeName)), el("p.kind", {}, kind)),
   when(event.at));
 }
 
 export class EventList {
-  #list; #nameOf; #path;
+  #list; #nameOf; #nodeName; #path;
 
-  /** `nameOf(event, node)` is what stands beside the title: text or an element. */
-  constructor(list, nameOf) {
+  /** `nameOf(event, node)` appears next to the title: text or an element. `nodeName(id)` is optional. */
+  constructor(list, nameOf, nodeName) {
     this.#list = list;
     this.#nameOf = nameOf;
+    this.#nodeName = nodeName;
   }
 
   #lines(rows) {
-    return rows.map((event) => line(event, this.#nameOf));
+    return rows.map((event) => line(event, this.#nameOf, this.#nodeName));
   }
 
   /** Begins anew; `next` is where older ones are, `warning` why some may be missing. */

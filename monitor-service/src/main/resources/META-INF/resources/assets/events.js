@@ -2,6 +2,7 @@
 import { keepInAddress, query } from "./api.js";
 import { el } from "./dom.js";
 import { EventList, atMostOnceASecond } from "./eventlist.js";
+import { includesAudit } from "./eventtext.js";
 import { listen } from "./live.js";
 
 const controls = document.getElementById("controls");
@@ -22,19 +23,19 @@ function wanted() {
 }
 
 function tell(error) {
-  const missing = list.warning && `Only the newest events are here: ${list.warning}.`;
+  const missing = list.warning && `Only recent events are shown: ${list.warning}.`;
   problem.hidden = !error && !missing;
   problem.textContent = error?.message ?? missing ?? "";
   older.hidden = !list.next;
   const hasAny = document.querySelector("#events li") !== null;
   empty.hidden = hasAny;
-  empty.textContent = "Nothing like that has happened.";
+  empty.textContent = "No events match the filter.";
   empty.parentElement.hidden = Boolean(error) && !hasAny;
 }
 
 async function show() {
   keepInAddress(wanted());
-  await list.show("/api/v1/events" + query({ ...wanted(), limit: 50 })).then(() => tell(), tell);
+  await list.show("/api/v1/events" + query({ ...wanted(), audit: includesAudit(wanted()), limit: 50 })).then(() => tell(), tell);
 }
 
 let typing;

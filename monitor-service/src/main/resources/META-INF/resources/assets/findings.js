@@ -39,16 +39,16 @@ function show(found) {
     const severity = WORST_FIRST.find((known) => all.some((one) => one.severity === known)) ?? "INFO";
     section.className = "panel finding s-" + severity.toLowerCase();
     section.querySelector("h2").replaceChildren(el("span.dot", {}, sign(SIGNS[severity])), section.dataset.meaning,
-      el("span.sev", {}, severity.toLowerCase()), el("span.sub", {}, all.length === 1 ? "" : `${all.length} times`));
+      el("span.sev", {}, severity.toLowerCase()), el("span.sub", {}, all.length === 1 ? "" : `${all.length} findings`));
     section.querySelector("ul").replaceChildren(...all.slice(0, SHOWN).map(row),
-      ...(all.length > SHOWN ? [el("li.sub", {}, `and ${all.length - SHOWN} more: choose a label or a cluster`)] : []));
+      ...(all.length > SHOWN ? [el("li.sub", {}, `and ${all.length - SHOWN} more. Filter by label or cluster to see them.`)] : []));
     return { section, rank: WORST_FIRST.indexOf(severity) };
   });
   // a link may lead to one that is not open, or not any more
   for (const [name, section] of sections) section.hidden = !kinds.has(name) && location.hash !== "#" + name;
   shown.sort((a, b) => a.rank - b.rank).forEach(({ section }) => section.parentElement.append(section));
   empty.hidden = found.length > 0;
-  empty.textContent = location.search ? "Nothing like that is wrong." : "Nothing is wrong.";
+  empty.textContent = location.search ? "No open findings match the filter." : "No open findings.";
 }
 
 async function refresh() {

@@ -48,7 +48,7 @@ function grouped(found, by) {
   if (!by) return [{ title: "", clusters: found }];
   const groups = new Map();
   for (const one of found) {
-    const title = (by === "location" ? one.locations.join(" + ") : one.labels?.[by]) || "without " + by;
+    const title = (by === "location" ? one.locations.join(" + ") : one.labels?.[by]) || "No " + by;
     if (!groups.has(title)) groups.set(title, []);
     groups.get(title).push(one);
   }
@@ -66,8 +66,8 @@ function show() {
   showWrong(isLarge ? [] : wanted.filter((one) => one.health !== WELL).sort(ORDERS.health));
   map.show();
   empty.hidden = wanted.length > 0;
-  say(empty, clusters.size ? "No cluster matches."
-    : "No cluster has been heard yet. Agents announce themselves over Kafka.");
+  say(empty, clusters.size ? "No clusters match the filter."
+    : "No clusters yet. A cluster appears when its first agent connects to Kafka.");
 }
 
 /**
@@ -91,7 +91,7 @@ function count(found) {
     button.classList.toggle("none", number === 0);
     button.setAttribute("aria-pressed", String(button.dataset.health === health));
   }
-  const title = (numbers.wrong ? numbers.wrong + " not well · " : "") + "Fleet · pgbaton";
+  const title = (numbers.wrong ? numbers.wrong + " unhealthy · " : "") + "Fleet · pgbaton";
   if (document.title !== title) document.title = title;
 }
 

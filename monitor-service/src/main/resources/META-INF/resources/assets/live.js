@@ -47,7 +47,7 @@ function hearIt(type, data) {
   if (type === "alive") deafFor = data === "0" ? deafFor + 1 : 0;
   const isDeaf = deafFor > DEAF_BEATS;
   document.getElementById("deaf").hidden = !isDeaf;
-  if (isDeaf) say("reconnecting", "no news");
+  if (isDeaf) say("reconnecting", "stale");
   else say("live", "live");
 }
 
@@ -66,7 +66,7 @@ document.addEventListener("htmx:sseMessage", tellTimes);
 document.getElementById("log-out")?.addEventListener("click", () => {
   fetch("/api/v1/session", { method: "DELETE", headers: { "Content-Type": "application/json" } }).then(logIn);
 });
-document.getElementById("zone").textContent = "Times are those of "
+document.getElementById("zone").textContent = "Time zone: "
   + Intl.DateTimeFormat().resolvedOptions().timeZone;
 
 tellTimes();

@@ -18,7 +18,7 @@
 
   function enter(session) {
     if (session.rights) location.replace(target);
-    else say(session.name + " is logged in and has no role here: an admin gives one with pgbaton.security.roles");
+    else say(session.name + " is authenticated but has no role. An administrator can assign one with pgbaton.security.roles.");
   }
 
   async function logIn(proof) {
@@ -41,7 +41,7 @@
 
   document.getElementById("login").addEventListener("submit", (event) => {
     event.preventDefault();
-    logIn({ token: document.getElementById("token").value }).catch(() => say("the monitor service does not answer"));
+    logIn({ token: document.getElementById("token").value }).catch(() => say("Cannot reach the monitor service."));
   });
-  (code ? logIn({ code }) : token ? logIn({ token }) : look()).catch(() => say("the monitor service does not answer"));
+  (code ? logIn({ code }) : token ? logIn({ token }) : look()).catch(() => say("Cannot reach the monitor service."));
 })();

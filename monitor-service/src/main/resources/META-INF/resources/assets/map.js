@@ -160,7 +160,7 @@ export class ClusterMap {
   #title({ title, clusters }) {
     const sick = clusters.filter((one) => one.health.slug !== "ok").length;
     return el("div", { role: "gridcell" }, el("b", {}, title),
-      el("span", {}, `${clusters.length}${sick ? `, ${sick} not well` : ""}`));
+      el("span", {}, `${clusters.length}${sick ? `, ${sick} unhealthy` : ""}`));
   }
 
   /** A cluster of which nothing new was said is the same object. */

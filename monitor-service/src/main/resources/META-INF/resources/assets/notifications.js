@@ -3,9 +3,10 @@ import { get, getRows, post, query } from "./api.js";
 import { openDialog } from "./dialog.js";
 import { el, millis, sign, when } from "./dom.js";
 import { atMostOnceASecond } from "./eventlist.js";
+import { eventTitle } from "./eventtext.js";
 import { listen } from "./live.js";
 
-const BY = "the page";
+const BY = "web UI";
 const EVERY_MS = 15_000;
 const INCIDENT_SIGNS = { open: "cross", acknowledged: "swap", resolved: "check" };
 const DELIVERY_SIGNS = { delivered: "check", pending: "swap", dead: "cross", withheld: "pause" };
@@ -38,14 +39,14 @@ function incident(one) {
   const take = one.status === "open" && mayAct
     ? el("button", { type: "button", click: () => act(`/api/v1/incidents/${one.id}/acknowledge`) }, "Acknowledge") : null;
   return row("i-" + one.status, INCIDENT_SIGNS[one.status] ?? "dot", one.status,
-    el("div", {}, el("a", { href: "/clusters/" + one.cluster }, one.cluster), " ", el("b", {}, one.what.replaceAll("_", " ")),
+    el("div", {}, el("a", { href: "/clusters/" + one.cluster }, one.cluster), " ", el("b", {}, eventTitle(one.what)),
       el("p.sub", {}, one.details)), when(one.since), take);
 }
 
 function silence(one) {
-  const end = mayAct ? el("button", { type: "button", click: () => act(`/api/v1/silences/${one.id}/end`) }, "End") : null;
-  return row("i-silence", "pause", one.clusters, el("div", {}, one.what === "*" ? "everything" : one.what.replaceAll("_", " "),
-    el("p.sub", {}, `${one.by}: ${one.reason}`)), el("span", {}, "ends ", when(one.until)), end);
+  const end = mayAct ? el("button", { type: "button", click: () => act(`/api/v1/silences/${one.id}/end`) }, "Expire") : null;
+  return row("i-silence", "pause", one.clusters, el("div", {}, one.what === "*" ? "all notifications" : one.what.replaceAll("_", " "),
+    el("p.sub", {}, `${one.by}: ${one.reason}`)), el("span", {}, "expires ", when(one.until)), end);
 }
 
 function delivery(one) {
@@ -54,7 +55,7 @@ function delivery(one) {
   return el("tr", {}, el("td", {}, when(about.at)),
     el("td", {}, el("span.pill.d-" + state.state, {}, sign(DELIVERY_SIGNS[state.state] ?? "dot"), state.state)),
     el("td", {}, el("a", { href: "/clusters/" + about.cluster }, about.cluster)),
-    el("td", {}, about.kind.replaceAll("_", " ")), el("td", {}, addressed.target), el("td", {}, String(attempts.length)),
+    el("td", {}, eventTitle(about.kind)), el("td", {}, addressed.target), el("td", {}, String(attempts.length)),
     el("td", {}, state.why ?? (last ? `${last.reply || last.result}, ${millis(last.millis)}` : "")));
 }
 
@@ -68,12 +69,12 @@ async function refresh() {
       pages("/api/v1/incidents" + query({ limit: 100, all: at("all-incidents").checked || "" }), shown.incidents),
       get("/api/v1/silences"),
       pages("/api/v1/deliveries" + query({ limit: 100, event: at("about").value.trim() }), shown.deliveries)]);
-    list("incidents", incidents.rows, incident, "Nothing is wrong that anybody was told of.");
-    list("silences", silences, silence, "People are told of everything.");
+    list("incidents", incidents.rows, incident, "No incidents.");
+    list("silences", silences, silence, "No active silences.");
     at("older-incidents").hidden = !incidents.more;
     at("older-deliveries").hidden = !deliveries.more;
     at("deliveries").replaceChildren(...(deliveries.rows.length ? deliveries.rows.map(delivery)
-      : [el("tr", {}, el("td", { colspan: 7 }, at("about").value ? "Nobody was told of that." : "Nobody has been told of anything yet."))]));
+      : [el("tr", {}, el("td", { colspan: 7 }, at("about").value ? "No deliveries match the filter." : "No deliveries yet."))]));
     problem.hidden = true;
   } catch (error) {
     problem.hidden = false;
@@ -90,20 +91,20 @@ const inHours = (hours) => new Date(Date.now() + hours * 3600_000).toISOString()
 const covers = (pattern, name) => new RegExp("^" + pattern.replace(/[.+^${}()|[\]\\]/g, "").replaceAll("*", ".*").replaceAll("?", ".") + "$").test(name);
 
 function openSilence() {
-  openDialog({ title: "Silence", text: "Nobody is told of what happens there meanwhile. It is written down as always.", button: "Silence",
+  openDialog({ title: "Create silence", text: "Suppresses notifications for the matching clusters. Events are still recorded.", button: "Create",
     fields: [{ name: "clusters", label: "Clusters", required: true, pattern: "[a-z0-9_*?\\-]+", placeholder: "orders-*" },
-      { name: "what", label: "What", value: "*", required: true, pattern: "[a-z0-9_*?\\-]+" },
-      { name: "hours", label: "For", options: [["1", "1 hour"], ["4", "4 hours"], ["24", "a day"], ["168", "a week"]] },
+      { name: "what", label: "Event or finding", value: "*", required: true, pattern: "[a-z0-9_*?\\-]+" },
+      { name: "hours", label: "Duration", options: [["1", "1 hour"], ["4", "4 hours"], ["24", "1 day"], ["168", "1 week"]] },
       { name: "reason", label: "Reason", required: true, maxlength: 200 }],
     check: async ({ clusters, hours }) => {
       const open = (await pages("/api/v1/incidents", MOST_PAGES)).rows.filter((one) => covers(clusters, one.cluster));
-      return { good: true, lines: [`People hear nothing of ${clusters} for ${hours} h.`,
-        `${open.length} open incident${open.length === 1 ? " is" : "s are"} there now.`] };
+      return { good: true, lines: [`Notifications for ${clusters} will be silenced for ${hours} h.`,
+        `These clusters have ${open.length} open incident${open.length === 1 ? "" : "s"}.`] };
     },
     act: async ({ clusters, what, hours, reason }) => {
       await post("/api/v1/silences", { clusters, what, until: inHours(hours), by: BY, reason });
       await refresh();
-      return { good: true, lines: ["It is silent there."] };
+      return { good: true, lines: ["Silence created."] };
     } });
 }
 

@@ -63,7 +63,7 @@ public class PagesResource {
     public RestResponse<TemplateInstance> cluster(@PathParam("cluster") String name) {
         return find(name)
                 .map(now -> ClusterPage.of(now, pace, fleet.caller()))
-                .map(page -> RestResponse.ok(Templates.cluster(page, EventWord.ALL, assets, visitor())))
+                .map(page -> RestResponse.ok(Templates.cluster(page, assets, visitor())))
                 .orElseGet(() -> RestResponse.status(
                         RestResponse.Status.NOT_FOUND,
                         Templates.missing("Cluster \"%s\" was not found.".formatted(name), assets, visitor())));

@@ -17,7 +17,7 @@ final class Templates {
 
     static native TemplateInstance fleet(List<HealthBadge> healths, Assets assets, Visitor visitor);
 
-    static native TemplateInstance cluster(ClusterPage page, List<EventWord> kinds, Assets assets, Visitor visitor);
+    static native TemplateInstance cluster(ClusterPage page, Assets assets, Visitor visitor);
 
     static native TemplateInstance standing(ClusterPage page);
 

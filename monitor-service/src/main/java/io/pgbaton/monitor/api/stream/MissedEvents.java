@@ -68,6 +68,7 @@ record MissedEvents(List<ClusterEvent> events, long goesOnAfter, String gap) {
                 Optional.empty(),
                 wish.labels(),
                 wish.least(),
-                new EventFilter.Window(from, EventFilter.Window.ALL.to(), Optional.empty()));
+                new EventFilter.Window(from, EventFilter.Window.ALL.to(), Optional.empty()),
+                true);
     }
 }

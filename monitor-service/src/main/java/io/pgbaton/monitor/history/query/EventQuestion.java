@@ -1,5 +1,6 @@
 package io.pgbaton.monitor.history.query;
 
+import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.Severity;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.json.JsonCodec;

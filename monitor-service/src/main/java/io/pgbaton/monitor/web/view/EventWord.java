@@ -4,7 +4,7 @@ import io.pgbaton.contracts.EventKind;
 import java.util.Arrays;
 import java.util.List;
 
-/// A kind of event, and what it means in words.
+/// An event type and its description, offered as a suggestion in the event filter.
 public record EventWord(String name, String meaning) {
 
     public static final List<EventWord> ALL = Arrays.stream(EventKind.values())
