@@ -1,20 +1,20 @@
 # A pgbaton fleet in containers: two clusters (orders with two standbys, billing with one), Kafka, the history
-# database, the services, a mail sink and a webhook echo.
+# database, the services, a test mail server and a webhook echo server.
 #
 #   docker/make-secrets.sh
 #   docker compose up -d --build
 #   docker compose exec failover pgbaton cluster show
-#   docker compose kill orders-1            then look again, at the page and at the mail
-#   docker compose exec failover pgbaton token link --page https://localhost:8742      logs in at the page
+#   docker compose kill orders-1            triggers a failover; watch the web UI and the mail
+#   docker compose exec failover pgbaton token link --page https://localhost:8742      prints a login link
 #
-# page https://localhost:8742, mail http://localhost:8025, webhooks: docker compose logs webhook
+# Web UI: https://localhost:8742, mail: http://localhost:8025, webhooks: docker compose logs webhook
 #
-# Other people's images are named by tag, which may lead elsewhere tomorrow. To stay with what was pulled, write in the
-# place of such a name what this prints:
+# Third-party images are referenced by tag, and tags can change. To pin an image, replace its name with the digest
+# that this command prints:
 #   docker image inspect -f '{{index .RepoDigests 0}}' postgres:17
 #
-# Every part has a certificate and keys of its own, made by the service `credentials` into a volume for each: by them it
-# is known to the others, and nobody else gets in.
+# The `credentials` service creates a certificate and keys for each component in a separate volume. Components use
+# them to authenticate each other.
 name: pgbaton
 
 x-service: &service
@@ -27,7 +27,7 @@ x-service: &service
     rights:
       condition: service_completed_successfully
 
-# The fleet's administrator, in a container that has the authority.
+# Administrator credentials, for containers that mount the CA directory.
 x-operator: &operator
   PGBATON_SECURITY: /security
   PGBATON_CREDENTIALS: /security/person-admin
@@ -38,7 +38,7 @@ x-operator: &operator
 x-agent: &agent
   image: pgbaton-agent
   restart: unless-stopped
-  # The agent is no init process: somebody must collect the PostgreSQL processes that have lost their parent.
+  # The agent is not an init process, so the container needs one to reap orphaned PostgreSQL processes.
   init: true
   secrets:
     - postgres_password
@@ -54,7 +54,7 @@ x-agent: &agent
     start_period: 20s
 
 services:
-  # Makes certificates and keys, and ends.
+  # Creates the certificates and keys, then exits.
   credentials:
     image: pgbaton-service
     command: ["credentials.sh"]
@@ -72,7 +72,7 @@ services:
       - billing-1-credentials:/security/billing-1
       - billing-2-credentials:/security/billing-2
 
-  # Tells Kafka who may do what, and ends.
+  # Applies the Kafka ACLs, then exits.
   rights:
     image: pgbaton-service
     command: ["pgbaton", "security", "kafka", "--apply", "--bus", "kafka:9092"]
@@ -104,13 +104,13 @@ services:
       KAFKA_TRANSACTION_STATE_LOG_REPLICATION_FACTOR: 1
       KAFKA_TRANSACTION_STATE_LOG_MIN_ISR: 1
       KAFKA_LOG_DIRS: /var/lib/kafka/data
-      # who comes without a certificate of this fleet is turned away; `pgbaton security kafka` prints these
+      # Require a client certificate from the fleet's CA. `pgbaton security kafka` prints these settings.
       KAFKA_SSL_CLIENT_AUTH: required
       KAFKA_SSL_KEYSTORE_TYPE: PEM
       KAFKA_SSL_KEYSTORE_LOCATION: /credentials/keystore.pem
       KAFKA_SSL_TRUSTSTORE_TYPE: PEM
       KAFKA_SSL_TRUSTSTORE_LOCATION: /credentials/fleet.crt
-      # a backslash would not survive on its way into the broker's file
+      # The rules avoid backslashes, which would be lost when the image writes the broker's configuration file.
       KAFKA_SSL_PRINCIPAL_MAPPING_RULES: "RULE:^CN=(agent|server)[.].*$$/$$1/,RULE:^CN=([^,]+).*$$/$$1/,DEFAULT"
       KAFKA_AUTHORIZER_CLASS_NAME: org.apache.kafka.metadata.authorizer.StandardAuthorizer
       KAFKA_ALLOW_EVERYONE_IF_NO_ACL_FOUND: "false"
@@ -188,7 +188,7 @@ services:
   notifier:
     <<: *service
     command: ["notifier"]
-    # The delivery log knows this instance again after a restart by its host name.
+    # The delivery log identifies this instance by its host name, which must not change across restarts.
     hostname: notifier
     environment:
       QUARKUS_DATASOURCE_PASSWORD_FILE: /run/secrets/history_password
@@ -253,7 +253,7 @@ services:
       - billing-2:/var/lib/postgresql
       - billing-2-credentials:/credentials
 
-  # Makes the clusters and ends.
+  # Registers the primaries and clones the standbys, then exits.
   init:
     <<: *service
     command: ["init.sh"]
@@ -261,7 +261,7 @@ services:
     environment: *operator
     volumes:
       - security:/security
-    # it asks until they answer
+    # init.sh retries until the services respond.
     depends_on: [failover, monitor]
 
   mail:

@@ -1,9 +1,8 @@
-# Images of pgbaton: `--target service` for failover, monitor and notifier (and the command line), `--target agent`
-# for an agent with a PostgreSQL server beside it. No image holds a password: they come in as files, see
-# docker-compose.yml.
+# pgbaton images. `--target service` builds the failover, monitor and notifier services and the CLI. `--target agent`
+# builds an agent with a PostgreSQL server. The images contain no passwords; mount them as files, as
+# docker-compose.yml does.
 
-# Where the programs come from: `source` builds them in here, `built` takes what the build on this host has left in
-# distribution/target.
+# PROGRAMS=source builds pgbaton inside the image. PROGRAMS=built copies an existing build from distribution/target.
 ARG PROGRAMS=source
 
 FROM eclipse-temurin:25-jdk-noble AS java
@@ -34,8 +33,8 @@ USER pgbaton
 ENTRYPOINT ["service.sh"]
 
 FROM java AS agent
-# The agent makes the data directory: Debian's packages must not start a cluster of their own. The user's number is known to
-# docker/credentials.sh.
+# The agent creates the data directory, so the Debian packages must not create a default cluster. The user ID must
+# match the one in docker/credentials.sh.
 RUN groupadd --system --gid 971 postgres \
     && useradd --system --uid 971 --gid postgres --home-dir /var/lib/postgresql --shell /bin/bash postgres \
     && apt-get update \

@@ -19,13 +19,13 @@ bindir=${PGBATON_PG_BINDIR:?}
 password_file=${PGBATON_PASSWORD_FILE:-/run/secrets/postgres_password}
 
 [ -r "$password_file" ] || {
-    echo "agent.sh: $password_file cannot be read: run docker/make-secrets.sh and mount the secret" >&2
+    echo "agent.sh: cannot read $password_file: run docker/make-secrets.sh and mount the secret" >&2
     exit 1
 }
 if [ "${PGBATON_INSECURE:-no}" = yes ]; then
     secret_file=${PGBATON_CLUSTER_SECRET_FILE:-/run/secrets/cluster_secret}
     [ -r "$secret_file" ] || {
-        echo "agent.sh: $secret_file cannot be read: run docker/make-secrets.sh and mount the secret" >&2
+        echo "agent.sh: cannot read $secret_file: run docker/make-secrets.sh and mount the secret" >&2
         exit 1
     }
     scheme=http
@@ -36,7 +36,7 @@ cluster_secret='$(cat "$secret_file")'"
 else
     credentials=${PGBATON_NODE_CREDENTIALS:-/credentials}
     [ -r "$credentials/tls.key" ] || {
-        echo "agent.sh: $credentials/tls.key cannot be read: mount the node's credentials (pgbaton node enrol makes them)" >&2
+        echo "agent.sh: cannot read $credentials/tls.key: mount the node's credentials (create them with pgbaton node enrol)" >&2
         exit 1
     }
     scheme=https

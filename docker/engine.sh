@@ -10,8 +10,8 @@ readonly state=/run/pgbaton-engine
 
 start() {
     ! docker info >/dev/null 2>&1 || return 0
-    [ "$(id -u)" -eq 0 ] || refuse "no container engine answers, and only root can start one"
-    command -v dockerd >/dev/null || refuse "no container engine answers, and there is no dockerd: install docker.io"
+    [ "$(id -u)" -eq 0 ] || refuse "no container engine is running, and only root can start one"
+    command -v dockerd >/dev/null || refuse "no container engine is running and dockerd was not found: install docker.io"
     # after an engine that was killed, what was there before it is known already
     [ -d "$state" ] || remember
     local why tries=0
@@ -22,7 +22,7 @@ start() {
             kill $! 2>/dev/null || true
             why=$(tail -n 1 "$state/log")
             put_back
-            refuse "dockerd does not start: $why"
+            refuse "failed to start dockerd: $why"
         fi
         sleep 0.5
     done

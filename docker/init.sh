@@ -11,13 +11,13 @@ request() {
     while ! answer=$("$@" 2>&1); do
         case $answer in
             *"$done_before"*)
-                echo "$*: done before"
+                echo "$*: already done"
                 return 0
                 ;;
         esac
         tries=$((tries + 1))
         [ "$tries" -lt "${INIT_TRIES:-90}" ] || {
-            echo "init.sh: given up: $answer" >&2
+            echo "init.sh: giving up after $tries attempts: $answer" >&2
             exit 1
         }
         sleep "${INIT_PAUSE:-2}"
@@ -29,7 +29,7 @@ request() {
 cluster() {
     name=$1
     shift
-    request "has a primary already" pgbaton primary register --cluster "$name" --node-id 1
+    request "already has a primary" pgbaton primary register --cluster "$name" --node-id 1
     for standby in "$@"; do
         request "is not empty" pgbaton standby clone --cluster "$name" --node-id "$standby"
     done

@@ -22,4 +22,4 @@ make postgres_password "" plain
 make cluster_secret "" plain
 make history_password "" plain
 make webhook_secret whsec_ cat
-echo "the secrets are in $folder"
+echo "The secrets are stored in $folder"

@@ -10,12 +10,12 @@ cd "$repository"
 
 want_container_engine
 docker/engine.sh start
-docker compose version >/dev/null 2>&1 || refuse "the docker command here has no Compose 2"
+docker compose version >/dev/null 2>&1 || refuse "Docker Compose v2 is not installed"
 docker/make-secrets.sh
 for image in $(sed -n 's/^FROM \([^ ]*:[^ ]*\) .*/\1/p' docker/Dockerfile) \
     $(sed -n 's/^ *image: \([^ ]*:[^ ]*\)$/\1/p' docker-compose.yml); do
     if ! docker image inspect "$image" >/dev/null 2>&1 && ! docker pull -q "$image" >/dev/null 2>&1; then
-        say "$image cannot be pulled"
+        say "cannot pull $image"
         exec docker/stand-ins/make.sh
     fi
 done

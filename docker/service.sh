@@ -7,7 +7,7 @@ for name in QUARKUS_DATASOURCE_PASSWORD PGBATON_WEBHOOK_SECRET PGBATON_SMTP_PASS
     eval "file=\${${name}_FILE:-}"
     if [ -n "$file" ]; then
         [ -r "$file" ] || {
-            echo "service.sh: $file cannot be read: run docker/make-secrets.sh and mount the secret" >&2
+            echo "service.sh: cannot read $file: run docker/make-secrets.sh and mount the secret" >&2
             exit 1
         }
         export "$name=$(cat "$file")"

@@ -1,5 +1,5 @@
-# Everything from a warning upwards, promotions and switchovers: to the mail sink (http://localhost:8025) and to the
-# webhook echo (docker compose logs webhook).
+# Sends events of severity WARNING or higher to the test mail server (http://localhost:8025) and the webhook echo
+# server (docker compose logs webhook). Promotions, switchovers and rejoins are sent by mail.
 smtp:
   host: mail
   port: 1025

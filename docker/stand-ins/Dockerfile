@@ -1,11 +1,11 @@
-# What docker-compose.yml takes from public images, made of what is here: see make.sh.
+# Locally built substitutes for the public images in docker-compose.yml. See make.sh.
 FROM eclipse-temurin:25-jdk-noble AS fleet
 COPY local-fleet/target/lib /opt/fleet
 COPY local-fleet/target/local-fleet-*.jar docker/stand-ins/Sink.java /opt/fleet/
 
 FROM fleet AS kafka
 COPY docker/stand-ins/kafka.sh /usr/local/bin/
-# the user of apache/kafka
+# Same user ID as in the apache/kafka image.
 RUN install -d -o 1000 /var/lib/kafka/data
 USER 1000
 ENTRYPOINT ["kafka.sh"]
@@ -14,7 +14,7 @@ FROM fleet AS sink
 ENTRYPOINT ["java", "-XX:TieredStopAtLevel=1", "-Xmx64m", "-cp", "/opt/fleet/*", "/opt/fleet/Sink.java"]
 
 FROM eclipse-temurin:25-jdk-noble AS postgres
-# the user of the image postgres
+# Same user ID as in the postgres image.
 RUN groupadd --system --gid 999 postgres \
     && useradd --system --uid 999 --gid postgres --home-dir /var/lib/postgresql --shell /bin/bash postgres \
     && apt-get update \

@@ -1,7 +1,7 @@
 import com.sun.net.httpserver.HttpServer;
 import org.subethamail.smtp.server.SMTPServer;
 
-/// Takes mail on port 1025 and webhooks on port 8080, prints them, and shows all of them on port 8025.
+/// Receives mail on port 1025 and webhooks on port 8080, prints each message, and lists all messages on port 8025.
 void main() throws IOException {
     var seen = new CopyOnWriteArrayList<String>();
     SMTPServer.port(1025)

@@ -1,4 +1,4 @@
-# Laid over docker-compose.yml by make.sh: how the images that it names are made where none can be pulled.
+# Override for docker-compose.yml, used by make.sh to build substitute images when the public ones cannot be pulled.
 services:
   kafka:
     build: {context: ., dockerfile: docker/stand-ins/Dockerfile, target: kafka}

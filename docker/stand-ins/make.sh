@@ -14,7 +14,7 @@ make_java() {
     # not local: what is removed at the end is named then
     root=$(mktemp -d)
     trap 'rm -rf "$root"' EXIT
-    say "making $1 ..."
+    say "building $1 ..."
     # as in public images: no package is kept, and a half-made one costs nothing, so nobody waits for the disk
     mkdir -p "$root/etc/apt/apt.conf.d" "$root/etc/dpkg/dpkg.cfg.d"
     echo 'APT::Keep-Downloaded-Packages "false";' >"$root/etc/apt/apt.conf.d/images"

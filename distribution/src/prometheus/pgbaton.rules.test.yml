@@ -2,7 +2,7 @@
 rule_files: [pgbaton.rules.yml]
 evaluation_interval: 30s
 tests:
-  - name: a cluster without a primary, and one with two, as two monitors show them
+  - name: no-primary and split-brain alerts fire once for two monitors
     interval: 30s
     input_series:
       - {series: 'pgbaton_cluster_writers{cluster="orders",instance="m1"}', values: '1 1 0 0 0 0 0 1'}
@@ -15,19 +15,21 @@ tests:
         exp_alerts:
           - exp_labels: {cluster: orders, severity: critical}
             exp_annotations:
-              summary: 'No node of orders accepts writes'
-              description: 'pgbaton cluster explain orders says why no failover helps'
+              summary: 'Cluster orders has no writable primary'
+              description: 'Run "pgbaton cluster explain orders" to see why no failover has completed.'
+              runbook: 'docs/troubleshooting/no-failover.md'
       - {eval_time: 3m30s, alertname: PgbatonNoPrimary}
       - eval_time: 30s
         alertname: PgbatonTwoPrimaries
         exp_alerts:
           - exp_labels: {cluster: billing, severity: critical}
             exp_annotations:
-              summary: 'More than one node of billing accepts writes'
-              description: 'Stop the one that the view does not call primary: pgbaton cluster show billing'
+              summary: 'Split-brain: more than one node of billing accepts writes'
+              description: 'Run "pgbaton cluster show billing" and stop the node that is not the registered primary.'
+              runbook: 'docs/troubleshooting/cluster-halted.md'
       - {eval_time: 90s, alertname: PgbatonTwoPrimaries}
 
-  - name: findings keep their severity, and notices alert nobody
+  - name: findings keep their severity, and notices do not alert
     interval: 30s
     input_series:
       - {series: 'pgbaton_findings_open{cluster="orders",finding="disk_filling",severity="error",instance="m1"}', values: '1 1 1'}
@@ -39,10 +41,11 @@ tests:
         exp_alerts:
           - exp_labels: {cluster: orders, finding: disk_filling, severity: error}
             exp_annotations:
-              summary: 'orders: disk_filling'
-              description: 'docs/findings.md says what it means and what to do; GET /api/v1/findings has the figures'
+              summary: 'Cluster orders has the open finding disk_filling'
+              description: 'GET /api/v1/findings returns the details. The entry for this finding in the runbook names its troubleshooting page.'
+              runbook: 'docs/reference/findings.md'
 
-  - name: a silent node is told by the monitor's own clock only while the history is away
+  - name: an unreachable node alerts directly only while the history database is down
     interval: 30s
     input_series:
       - {series: 'pgbaton_heartbeat_age_seconds{cluster="orders",node="2"}', values: '0 30 61 91 121 151 181 211'}
@@ -53,9 +56,12 @@ tests:
         alertname: PgbatonNodeSilent
         exp_alerts:
           - exp_labels: {cluster: orders, node: "2", severity: warning}
-            exp_annotations: {summary: 'Nothing is heard of node 2 of orders'}
+            exp_annotations:
+              summary: 'Node 2 of orders is not sending heartbeats'
+              description: 'Check the host, the agent and its connection to Kafka.'
+              runbook: 'docs/troubleshooting/agent-not-starting.md'
 
-  - name: services that are gone are missed
+  - name: a missing service alerts
     interval: 30s
     input_series:
       - {series: 'pgbaton_failover_clusters', values: '3 3 _ _ _ _ _ _ _ _ _ _ _ _ _ _'}
@@ -66,10 +72,13 @@ tests:
         alertname: PgbatonFailoverServiceDown
         exp_alerts:
           - exp_labels: {severity: critical}
-            exp_annotations: {summary: 'No failover service answers: a lost primary is not replaced'}
+            exp_annotations:
+              summary: 'The failover service is down'
+              description: 'No failover service is reachable, so a failed primary will not be replaced.'
+              runbook: 'docs/troubleshooting/no-failover.md'
       - {eval_time: 7m30s, alertname: PgbatonMonitorDown}
 
-  - name: a failover is told for ten minutes
+  - name: a failover alerts for ten minutes
     interval: 1m
     input_series:
       - {series: 'pgbaton_failovers_total{cluster="orders"}', values: '0 0 1x20'}
@@ -79,11 +88,12 @@ tests:
         exp_alerts:
           - exp_labels: {cluster: orders, severity: warning}
             exp_annotations:
-              summary: 'orders has failed over'
-              description: 'pgbaton cluster explain orders says why, and what clients lost'
+              summary: 'Cluster orders failed over'
+              description: 'Run "pgbaton cluster explain orders" to see the cause and any data loss. Check that the old primary rejoins.'
+              runbook: 'docs/troubleshooting/standby-not-rejoining.md'
       - {eval_time: 15m, alertname: PgbatonFailover}
 
-  - name: without series of single clusters the fleet's own tells of a lost primary
+  - name: the fleet-wide alert reports a missing primary without per-cluster series
     interval: 30s
     input_series:
       - {series: 'pgbaton_fleet_clusters_without_primary{instance="m1"}', values: '0 2 2 2 0'}
@@ -94,11 +104,12 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical}
             exp_annotations:
-              summary: 'No node of 2 clusters accepts writes'
-              description: 'pgbaton fleet show names them'
+              summary: '2 clusters have no writable primary'
+              description: 'Run "pgbaton fleet show" to list the affected clusters.'
+              runbook: 'docs/troubleshooting/no-failover.md'
       - {eval_time: 2m, alertname: PgbatonClustersWithoutPrimary}
 
-  - name: with them it is told by cluster, and once
+  - name: the fleet-wide alert does not fire with per-cluster series
     interval: 30s
     input_series:
       - {series: 'pgbaton_fleet_clusters_without_primary', values: '1x6'}
@@ -106,7 +117,7 @@ tests:
     alert_rule_test:
       - {eval_time: 2m, alertname: PgbatonClustersWithoutPrimary}
 
-  - name: a history that falls behind, of monitors of which one has nothing to write
+  - name: history lag alerts even if one monitor is idle
     interval: 1m
     input_series:
       - {series: 'pgbaton_history_up{instance="m1"}', values: '1x20'}
@@ -119,9 +130,11 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning}
             exp_annotations:
-              summary: 'The history is 6m 40s behind: the monitors write less than the fleet says'
+              summary: 'The history database is 6m 40s behind Kafka'
+              description: 'The monitors are writing records more slowly than the fleet produces them.'
+              runbook: 'docs/monitoring/history.md'
 
-  - name: partitions without an owner
+  - name: unassigned partitions alert
     interval: 30s
     input_series:
       - {series: 'pgbaton_failover_partitions_undecided{instance="f1"}', values: '0 3 3 3 3'}
@@ -132,10 +145,11 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical}
             exp_annotations:
-              summary: 'No failover service decides for some clusters: a lost primary there is not replaced'
-              description: 'pgbaton service status says which, and why'
+              summary: 'Some clusters are not assigned to a failover service'
+              description: 'These clusters cannot fail over. Run "pgbaton service status" for details.'
+              runbook: 'docs/troubleshooting/no-failover.md'
 
-  - name: what a service cannot do is told
+  - name: service errors alert
     interval: 1m
     input_series:
       - {series: 'pgbaton_history_up{instance="m1"}', values: '1 0x20'}
@@ -149,28 +163,36 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning}
             exp_annotations:
-              summary: 'The history database does not answer: samples are lost after an hour, and nothing is found meanwhile'
+              summary: 'The history database is unavailable'
+              description: 'Findings are not evaluated, and samples are lost if the outage exceeds one hour.'
+              runbook: 'docs/monitoring/history.md'
       - eval_time: 5m
         alertname: PgbatonHistoryRowsRefused
         exp_alerts:
           - exp_labels: {severity: warning, table: events}
             exp_annotations:
-              summary: 'The history database refuses rows for events: the log of the monitor has them'
+              summary: 'The history database rejected rows for events'
+              description: 'The log of the monitor service lists the rejected rows.'
+              runbook: 'docs/monitoring/history.md'
       - eval_time: 5m
         alertname: PgbatonRecordsUnreadable
         exp_alerts:
           - exp_labels: {severity: warning, topic: pgbaton.events}
             exp_annotations:
-              summary: 'Somebody writes to pgbaton.events what is no record of pgbaton'
+              summary: 'Topic pgbaton.events contains invalid records'
+              description: 'A producer is writing malformed or misplaced records. The log of the monitor service gives their offsets.'
+              runbook: 'docs/troubleshooting/kafka-outage.md'
       - eval_time: 5m
         alertname: PgbatonNotificationsLost
         exp_alerts:
           - exp_labels: {severity: warning}
             exp_annotations:
-              summary: 'Notifications were given up: GET /api/v1/deliveries of the notifier has them'
+              summary: 'Notifications could not be delivered'
+              description: 'All delivery attempts failed. GET /api/v1/deliveries on the notifier lists the affected notifications.'
+              runbook: 'docs/monitoring/notifications.md'
       - {eval_time: 19m, alertname: PgbatonNotificationsLost}
 
-  - name: who is turned away is told
+  - name: rejected signatures and logins alert
     interval: 1m
     input_series:
       - {series: 'pgbaton_signatures_refused_total{instance="f1",topic="pgbaton.decisions",reason="forged"}', values: '0 0 1x20'}
@@ -184,8 +206,9 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, topic: pgbaton.decisions, reason: forged}
             exp_annotations:
-              summary: 'Records on pgbaton.decisions are forged'
-              description: 'pgbaton service status names the last one; docs/kafka.md says what to look for'
+              summary: 'Records in pgbaton.decisions failed signature verification (forged)'
+              description: 'Run "pgbaton service status" to see the last rejected record.'
+              runbook: 'docs/troubleshooting/expired-certificates.md'
       - {eval_time: 15m, alertname: PgbatonSignaturesRefused}
       - {eval_time: 5m, alertname: PgbatonLoginsRefused}
       - eval_time: 10m
@@ -193,7 +216,9 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning}
             exp_annotations:
-              summary: 'Logins are refused again and again: pgbaton audit show says from where'
+              summary: 'Repeated authentication failures'
+              description: 'Run "pgbaton audit show" to see the source addresses.'
+              runbook: 'docs/troubleshooting/expired-certificates.md'
       - {eval_time: 22m, alertname: PgbatonLoginsRefused}
 
   - name: unsafe topics alert once for all failover services
@@ -209,7 +234,8 @@ tests:
           - exp_labels: {severity: warning}
             exp_annotations:
               summary: '6 Kafka topics have unsafe replication or retention settings'
-              description: 'pgbaton service status lists the settings; docs/topics.md explains how to change them'
+              description: 'Run "pgbaton service status" to list the settings. See docs/reference/topics.md to change them.'
+              runbook: 'docs/troubleshooting/kafka-outage.md'
       - {eval_time: 17m, alertname: PgbatonTopicsUnsafe}
 
   - name: views that are not restored alert, but a prompt restore does not
@@ -225,4 +251,5 @@ tests:
           - exp_labels: {severity: critical}
             exp_annotations:
               summary: '3 clusters have no view in the decision log and cannot fail over'
-              description: 'Kafka has lost data; follow docs/kafka-outage.md'
+              description: 'Kafka has lost data, and the views have not been restored.'
+              runbook: 'docs/troubleshooting/kafka-outage.md'

@@ -1,7 +1,8 @@
-# Alert rules for Prometheus: rule_files: [/opt/pgbaton/share/prometheus/pgbaton.rules.yml]. They need the metrics of the
-# monitor, the failover service and the notifier. Several monitors show the same: max by (...) makes one alert of it.
+# Prometheus alerting rules. Load them with: rule_files: [/opt/pgbaton/share/prometheus/pgbaton.rules.yml]
+# They require the metrics of the monitor, failover and notifier services. All monitors export the same fleet metrics,
+# so the rules use max by (...) to produce a single alert. The runbook annotation names the troubleshooting page.
 #
-# What each metric means: docs/metrics.md. Labels of clusters join any of these, to route by them:
+# See docs/reference/metrics.md for the metrics. To route alerts by a cluster label, join it to the expression:
 #   ... * on (cluster) group_left (value) pgbaton_cluster_label{label="team"}
 groups:
   - name: pgbaton
@@ -10,47 +11,55 @@ groups:
         expr: max by (cluster) (pgbaton_cluster_writers) > 1
         labels: {severity: critical}
         annotations:
-          summary: 'More than one node of {{ $labels.cluster }} accepts writes'
-          description: 'Stop the one that the view does not call primary: pgbaton cluster show {{ $labels.cluster }}'
+          summary: 'Split-brain: more than one node of {{ $labels.cluster }} accepts writes'
+          description: 'Run "pgbaton cluster show {{ $labels.cluster }}" and stop the node that is not the registered primary.'
+          runbook: 'docs/troubleshooting/cluster-halted.md'
 
       - alert: PgbatonNoPrimary
         expr: max by (cluster) (pgbaton_cluster_writers) == 0
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: 'No node of {{ $labels.cluster }} accepts writes'
-          description: 'pgbaton cluster explain {{ $labels.cluster }} says why no failover helps'
+          summary: 'Cluster {{ $labels.cluster }} has no writable primary'
+          description: 'Run "pgbaton cluster explain {{ $labels.cluster }}" to see why no failover has completed.'
+          runbook: 'docs/troubleshooting/no-failover.md'
 
-      # says it where the monitor has no series of single clusters (pgbaton.metrics.clusters=false)
+      # Replaces PgbatonNoPrimary if per-cluster series are disabled (pgbaton.metrics.clusters=false).
       - alert: PgbatonClustersWithoutPrimary
         expr: max(pgbaton_fleet_clusters_without_primary) > 0 unless on () count(pgbaton_cluster_writers) > 0
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: 'No node of {{ $value }} clusters accepts writes'
-          description: 'pgbaton fleet show names them'
+          summary: '{{ $value }} clusters have no writable primary'
+          description: 'Run "pgbaton fleet show" to list the affected clusters.'
+          runbook: 'docs/troubleshooting/no-failover.md'
 
       - alert: PgbatonFailover
         expr: max by (cluster) (increase(pgbaton_failovers_total[10m])) > 0
         labels: {severity: warning}
         annotations:
-          summary: '{{ $labels.cluster }} has failed over'
-          description: 'pgbaton cluster explain {{ $labels.cluster }} says why, and what clients lost'
+          summary: 'Cluster {{ $labels.cluster }} failed over'
+          description: 'Run "pgbaton cluster explain {{ $labels.cluster }}" to see the cause and any data loss. Check that the old primary rejoins.'
+          runbook: 'docs/troubleshooting/standby-not-rejoining.md'
 
-      # all that docs/findings.md lists, with its limits and its patience; needs the history's database
+      # Covers every finding in docs/reference/findings.md, with its threshold and delay. Requires the history
+      # database.
       - alert: PgbatonFinding
         expr: max by (cluster, finding, severity) (pgbaton_findings_open{severity!="notice"}) > 0
         annotations:
-          summary: '{{ $labels.cluster }}: {{ $labels.finding }}'
-          description: 'docs/findings.md says what it means and what to do; GET /api/v1/findings has the figures'
+          summary: 'Cluster {{ $labels.cluster }} has the open finding {{ $labels.finding }}'
+          description: 'GET /api/v1/findings returns the details. The entry for this finding in the runbook names its troubleshooting page.'
+          runbook: 'docs/reference/findings.md'
 
-      # the same as the finding node_silent, while that database is away
+      # Replaces the node_silent finding while the history database is unavailable.
       - alert: PgbatonNodeSilent
         expr: min by (cluster, node) (pgbaton_heartbeat_age_seconds) > 60 and on () max(pgbaton_history_up) == 0
         for: 1m
         labels: {severity: warning}
         annotations:
-          summary: 'Nothing is heard of node {{ $labels.node }} of {{ $labels.cluster }}'
+          summary: 'Node {{ $labels.node }} of {{ $labels.cluster }} is not sending heartbeats'
+          description: 'Check the host, the agent and its connection to Kafka.'
+          runbook: 'docs/troubleshooting/agent-not-starting.md'
 
   - name: pgbaton-services
     rules:
@@ -59,24 +68,28 @@ groups:
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: 'No failover service answers: a lost primary is not replaced'
+          summary: 'The failover service is down'
+          description: 'No failover service is reachable, so a failed primary will not be replaced.'
+          runbook: 'docs/troubleshooting/no-failover.md'
 
       - alert: PgbatonNobodyDecides
         expr: min(pgbaton_failover_partitions_undecided) > 0
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: 'No failover service decides for some clusters: a lost primary there is not replaced'
-          description: 'pgbaton service status says which, and why'
+          summary: 'Some clusters are not assigned to a failover service'
+          description: 'These clusters cannot fail over. Run "pgbaton service status" for details.'
+          runbook: 'docs/troubleshooting/no-failover.md'
 
-      # each failover service counts the clusters in its own partitions
+      # Each failover service counts only the clusters in its own partitions.
       - alert: PgbatonViewsNotRestored
         expr: sum(pgbaton_failover_clusters_awaiting_restore) > 0
         for: 2m
         labels: {severity: critical}
         annotations:
           summary: '{{ $value }} clusters have no view in the decision log and cannot fail over'
-          description: 'Kafka has lost data; follow docs/kafka-outage.md'
+          description: 'Kafka has lost data, and the views have not been restored.'
+          runbook: 'docs/troubleshooting/kafka-outage.md'
 
       - alert: PgbatonTopicsUnsafe
         expr: max(pgbaton_failover_topics_unsafe) > 0
@@ -84,58 +97,74 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: '{{ $value }} Kafka topics have unsafe replication or retention settings'
-          description: 'pgbaton service status lists the settings; docs/topics.md explains how to change them'
+          description: 'Run "pgbaton service status" to list the settings. See docs/reference/topics.md to change them.'
+          runbook: 'docs/troubleshooting/kafka-outage.md'
 
       - alert: PgbatonMonitorDown
         expr: absent(pgbaton_fleet_clusters)
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: 'No monitor answers: nobody sees the fleet'
+          summary: 'The monitor service is down'
+          description: 'No monitor service is reachable. The web UI, findings and cluster alerts are unavailable.'
+          runbook: 'docs/installation/services.md'
 
       - alert: PgbatonHistoryDown
         expr: max(pgbaton_history_up) == 0
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: 'The history database does not answer: samples are lost after an hour, and nothing is found meanwhile'
+          summary: 'The history database is unavailable'
+          description: 'Findings are not evaluated, and samples are lost if the outage exceeds one hour.'
+          runbook: 'docs/monitoring/history.md'
 
       - alert: PgbatonHistoryBehind
         expr: max(pgbaton_history_behind_seconds) > 300 and on () max(pgbaton_history_up) == 1
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: 'The history is {{ $value | humanizeDuration }} behind: the monitors write less than the fleet says'
+          summary: 'The history database is {{ $value | humanizeDuration }} behind Kafka'
+          description: 'The monitors are writing records more slowly than the fleet produces them.'
+          runbook: 'docs/monitoring/history.md'
 
       - alert: PgbatonHistoryRowsRefused
         expr: sum by (table) (increase(pgbaton_history_rows_total{result="refused"}[15m])) > 0
         labels: {severity: warning}
         annotations:
-          summary: 'The history database refuses rows for {{ $labels.table }}: the log of the monitor has them'
+          summary: 'The history database rejected rows for {{ $labels.table }}'
+          description: 'The log of the monitor service lists the rejected rows.'
+          runbook: 'docs/monitoring/history.md'
 
       - alert: PgbatonRecordsUnreadable
         expr: sum by (topic) (increase(pgbaton_records_total{result=~"malformed|misplaced"}[15m])) > 0
         labels: {severity: warning}
         annotations:
-          summary: 'Somebody writes to {{ $labels.topic }} what is no record of pgbaton'
+          summary: 'Topic {{ $labels.topic }} contains invalid records'
+          description: 'A producer is writing malformed or misplaced records. The log of the monitor service gives their offsets.'
+          runbook: 'docs/troubleshooting/kafka-outage.md'
 
-      # each reader counts the same record
+      # Every consumer counts the same record, so use max and not sum.
       - alert: PgbatonSignaturesRefused
         expr: max by (topic, reason) (increase(pgbaton_signatures_refused_total[10m])) > 0
         labels: {severity: warning}
         annotations:
-          summary: 'Records on {{ $labels.topic }} are {{ $labels.reason }}'
-          description: 'pgbaton service status names the last one; docs/kafka.md says what to look for'
+          summary: 'Records in {{ $labels.topic }} failed signature verification ({{ $labels.reason }})'
+          description: 'Run "pgbaton service status" to see the last rejected record.'
+          runbook: 'docs/troubleshooting/expired-certificates.md'
 
-      # a few are somebody's token that has ended
+      # A few failures are normal, for example when a token expires.
       - alert: PgbatonLoginsRefused
         expr: sum(increase(pgbaton_logins_refused_total[10m])) > 20
         labels: {severity: warning}
         annotations:
-          summary: 'Logins are refused again and again: pgbaton audit show says from where'
+          summary: 'Repeated authentication failures'
+          description: 'Run "pgbaton audit show" to see the source addresses.'
+          runbook: 'docs/troubleshooting/expired-certificates.md'
 
       - alert: PgbatonNotificationsLost
         expr: sum(increase(pgbaton_notifier_dead_letters_total[15m])) > 0
         labels: {severity: warning}
         annotations:
-          summary: 'Notifications were given up: GET /api/v1/deliveries of the notifier has them'
+          summary: 'Notifications could not be delivered'
+          description: 'All delivery attempts failed. GET /api/v1/deliveries on the notifier lists the affected notifications.'
+          runbook: 'docs/monitoring/notifications.md'

@@ -11,7 +11,7 @@ if [ -n "${PGBATON_AGENT_PID_FILE:-}" ]; then
     stat_of $$
     printf '%s %s\n' "$$" "$started" >"$PGBATON_AGENT_PID_FILE.new" &&
         mv "$PGBATON_AGENT_PID_FILE.new" "$PGBATON_AGENT_PID_FILE" ||
-        refuse "$PGBATON_AGENT_PID_FILE cannot be written"
+        refuse "cannot write $PGBATON_AGENT_PID_FILE"
     unset PGBATON_AGENT_PID_FILE
 fi
 # In a training run of `pgbaton-aot` a list of classes comes first.

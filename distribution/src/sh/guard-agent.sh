@@ -13,7 +13,7 @@ adopt_agent() {
     if alive "$pid" "$began"; then
         agent=$pid agent_started=$began first=''
         [ "$parent" = $$ ] || adopted=yes
-        log INFO "goes on with the agent that runs (pid $agent)"
+        log INFO "Supervising the running agent (pid $agent)"
     fi
 }
 
@@ -79,7 +79,7 @@ bury_agent() {
     failures=$((failures + 1)) restart_at=$((now + delay))
     when=now
     [ "$delay" -eq 0 ] || when="in $delay ms"
-    log WARNING "the agent (pid $agent) is gone: started again $when"
+    log WARNING "The agent (pid $agent) exited; restarting it $when"
     agent='' first='' fenced_at=''
 }
 
@@ -96,7 +96,7 @@ look_for_reaction() {
     if [ "$ticks" -ne "$fenced_ticks" ]; then
         fenced_at=''
     elif [ $((now - fenced_at)) -ge "$FROZEN" ]; then
-        log WARNING "the agent (pid $agent) has not moved for $FROZEN ms since its server was killed: killed"
+        log WARNING "Killed the agent (pid $agent): unresponsive for $FROZEN ms after its server was killed"
         kill -9 "$agent" 2>/dev/null
         fenced_at=''
     fi

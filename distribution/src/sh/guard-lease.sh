@@ -57,23 +57,23 @@ enforce_lease() {
         clock
         left=$((deadline - kill_before - now))
         if [ "$lease_boot" != "$boot" ]; then
-            fence "its lease is from before this boot"
+            fence "the lease predates the last reboot"
         elif [ "$left" -le 0 ]; then
-            fence "its lease ended $((-left)) ms ago, less the margin of $kill_before ms"
+            fence "the lease expired $((-left)) ms ago, including the safety margin of $kill_before ms"
         elif [ "$left" -gt "$LONGEST_LEASE" ]; then
-            fence "its lease would last for another $left ms, which none does"
+            fence "the lease has an implausible remaining time of $left ms"
         fi
         return
     fi
-    [ "$lease" = none ] || complain "$state/lease is not a lease of $data: it counts as none"
+    [ "$lease" = none ] || complain "Ignoring $state/lease: not a valid lease for $data"
     if [ -n "$writable" ] && { [ -e "$state/armed" ] || [ -n "${led:-}" ]; }; then
         victim=$postmaster
         left=$RETRY
         kill_server || return
-        log ERROR "the server (pid $victim) was writable without a lease: killed; it starts as a standby"
+        log ERROR "Killed the server (pid $victim): it was writable without a lease and will restart as a standby"
         clock
         # whatever makes it writable again and again is told once a minute
-        [ "$now" -lt "$note_after" ] || note 0 "killed the server (pid $victim): it was writable without a lease; it starts as a standby"
+        [ "$now" -lt "$note_after" ] || note 0 "killed the server (pid $victim): it was writable without a lease and will restart as a standby"
         note_after=$((now + 60000))
         keep_standby_signal
     fi
@@ -83,7 +83,7 @@ enforce_lease() {
 # poll, since the lease file is still there.
 fence() {
     left=$RETRY
-    victim=${postmaster:+the server (pid $postmaster) is killed}
+    victim=${postmaster:+the server (pid $postmaster) was killed}
     victim=${victim:-no postmaster was running}
     kill_server || return
     clock
@@ -93,7 +93,7 @@ fence() {
     if [ "$lease" != held ] || [ "$term" -le "$given" ]; then
         apart rm -f "$state/lease"
     fi
-    log WARNING "gave up term $given: $1; $victim"
+    log WARNING "Gave up term $given: $1; $victim"
     note "$given" "gave up term $given: $1; $victim"
     expect_reaction
     left=0
@@ -117,7 +117,7 @@ mark_fenced() {
     if [ "$fenced" -lt "$1" ]; then
         printf 'term=%s\n' "$1" 2>/dev/null >"$state/fenced.new" && apart sync "$state/fenced.new" &&
             apart mv "$state/fenced.new" "$state/fenced" && apart sync "$state" || {
-            complain "$state/fenced cannot be written: term $1 is not given up yet, its server is killed"
+            complain "Cannot write $state/fenced: the server was killed, but term $1 is not yet recorded as fenced"
             return 1
         }
     fi

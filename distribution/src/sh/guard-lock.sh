@@ -3,7 +3,7 @@
 # Held by an open file: it is free when this process is gone, however it went.
 take_lock() {
     mkdir -p "$state" 2>/dev/null
-    [ -d "$state" ] && [ -w "$state" ] || refuse "state_directory $state cannot be written"
+    [ -d "$state" ] && [ -w "$state" ] || refuse "cannot write to state_directory $state"
     if command -v flock >/dev/null; then
         exec 9>>"$state/guard.lock"
         flock -n 9 || refuse_second
@@ -30,12 +30,12 @@ take_lock_by_name() {
 refuse_second() {
     other=''
     { IFS='=' read -r _ other; } 2>/dev/null <"$state/guard.pid"
-    refuse "another guard runs for state_directory $state${other:+ (pid $other)}"
+    refuse "another guard is already running for state_directory $state${other:+ (pid $other)}"
 }
 
 open_watchdog() {
     [ -n "$watchdog" ] || return 0
-    [ -w "$watchdog" ] || refuse "watchdog $watchdog cannot be written by `id -un`"
+    [ -w "$watchdog" ] || refuse "`id -un` cannot write to watchdog $watchdog"
     # a guard of an earlier build becomes this one by exec, and the device is opened only once at a time
     exec 8>&-
     exec 8>"$watchdog"

@@ -17,7 +17,7 @@ keep_guard() {
     find_cgroup
     find_priority
     adopt_agent
-    log INFO "guards $data${cgroup:+, its server in a cgroup of its own}"
+    log INFO "Guarding $data${cgroup:+, with the server in a dedicated cgroup}"
     while [ -z "$over" ]; do
         look
     done

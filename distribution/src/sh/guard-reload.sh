@@ -46,21 +46,21 @@ read_again() {
     `
     case $? in
         0) return 0 ;;
-        1) log WARNING "not reloaded: $conf is not as it should be: pgbaton-agent --check-config -f $conf" ;;
-        *) log WARNING "not reloaded: cluster, node_id, data_directory, state_directory, guard and watchdog take a stop and a start" ;;
+        1) log WARNING "Failed to reload: $conf is invalid. For details, run pgbaton-agent --check-config -f $conf" ;;
+        *) log WARNING "Failed to reload: changing cluster, node_id, data_directory, state_directory, guard or watchdog requires a restart" ;;
     esac
     return 1
 }
 
 follow_next() {
     if is_in_force "$next" || ! alive "$agent" "$agent_started"; then
-        log INFO "the agent (pid $next) takes over from pid $agent"
+        log INFO "The new agent (pid $next) is taking over from pid $agent"
         old=$agent old_started=$agent_started
         adopted='' agent=$next agent_started=$next_started agent_began=$next_began next=''
     elif ! alive "$next" "$next_started"; then
         # one that refused has said why, in a line of its own
         wait "$next" 2>/dev/null
-        [ $? -le 2 ] || log WARNING "not reloaded: the new agent (pid $next) is gone"
+        [ $? -le 2 ] || log WARNING "Failed to reload: the new agent (pid $next) exited"
         # nobody follows the one that was told to go
         [ -z "$told" ] || kill -9 "$agent" 2>/dev/null
         next='' told=''
@@ -70,7 +70,7 @@ follow_next() {
         kill -TERM "$agent"
         told=$now
     elif [ $((now - next_began)) -ge "$READY" ]; then
-        log WARNING "not reloaded: the new agent (pid $next) was not ready within $READY ms"
+        log WARNING "Failed to reload: the new agent (pid $next) was not ready within $READY ms"
         end_successors
         next=''
     fi
@@ -108,11 +108,11 @@ end_successors() {
 start_over() {
     for file in "$home/lib/launch.sh" "$home/lib/guard-loop.sh" "$home"/lib/guard-*.sh; do
         apart sh -n "$file" && continue
-        log WARNING "$file is not a program: the guard goes on with the one it has"
+        log WARNING "$file is not a valid shell script; the guard keeps running its current version"
         return 1
     done
     # asked again meanwhile: that comes first
     [ -z "$hup" ] || return 1
-    log INFO 'starts over'
+    log INFO 'Restarting the guard'
     shutdown_millis=${again:-$shutdown_millis} over=yes
 }

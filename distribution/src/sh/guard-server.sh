@@ -109,7 +109,7 @@ kill_moved() {
         while [ -e "/proc/$member/exe" ]; do
             rounds=$((rounds + 1))
             if [ "$rounds" -gt 50 ]; then
-                complain "process $member outlives being killed (waiting for a disk?)"
+                complain "Process $member is still running after SIGKILL; it may be blocked on disk I/O"
                 return 1
             fi
             apart sleep 0.01
@@ -135,7 +135,7 @@ kill_server() {
         kill -9 $pids 2>/dev/null
         rounds=$((rounds + 1))
         if [ "$rounds" -gt 50 ]; then
-            complain "processes outlive being killed:$pids (waiting for a disk?)"
+            complain "Processes are still running after SIGKILL:$pids; they may be blocked on disk I/O"
             return 1
         fi
         [ "$rounds" -eq 1 ] || apart sleep 0.01
@@ -152,7 +152,7 @@ keep_standby_signal() {
     if (umask 077 && printf '' >"$data/standby.signal") 2>/dev/null; then
         apart sync "$data/standby.signal" "$data"
     else
-        complain "standby.signal cannot be written to $data"
+        complain "Cannot write standby.signal to $data"
         return 1
     fi
 }

@@ -21,11 +21,11 @@ take_request() {
     clock
     whole "$id" "$deadline" && [ -n "$ended" ] || return 0
     if [ "$asked_boot" != "$boot" ] || [ "$now" -ge "$deadline" ]; then
-        log WARNING "start request $id is out of date: not run"
+        log WARNING "Ignoring start request $id because it is out of date"
     elif [ -n "$stopping" ]; then
-        answer "$id" 1 'the guard is being stopped'
+        answer "$id" 1 'the guard is shutting down'
     elif ! keep_standby_signal; then
-        answer "$id" 1 "standby.signal cannot be written to $data"
+        answer "$id" 1 "cannot write standby.signal to $data"
     else
         [ -e "$state/started" ] || printf '' >"$state/started"
         run_request "$@" 8>&- 9>&- </dev/null &

@@ -40,8 +40,8 @@ find_java() {
             return
         fi
     done
-    refuse "needs Java 25 or newer and found none (looked at JAVA_HOME, PATH and /usr/lib/jvm/*25*): \
-install a JDK 25 or set JAVA_HOME to one"
+    refuse "Java 25 or later was not found (searched JAVA_HOME, PATH and /usr/lib/jvm/*25*): \
+install JDK 25 or set JAVA_HOME"
 }
 
 # The JVM refuses two collectors, so ours steps back when PGBATON_JAVA_OPTS names one. Who gives a program a gigabyte or

@@ -3,12 +3,12 @@
 usage() {
     cat <<END
 Usage: $program [-f FILE]
-Runs pgbaton's $part service until it is told to stop (SIGTERM).
+Runs the pgbaton $part service until it receives SIGTERM.
 
   -f FILE    configuration file (default: /etc/pgbaton/$part.properties, else $home/conf/$part.properties)
-  --help     this text
+  --help     show this help
 
-PGBATON_JAVA_OPTS adds options for the JVM; they win over the built-in ones.
+Set PGBATON_JAVA_OPTS to add JVM options. They override the built-in options.
 END
 }
 
