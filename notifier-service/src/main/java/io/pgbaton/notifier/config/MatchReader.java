@@ -43,7 +43,7 @@ final class MatchReader {
         for (Glob glob : events) {
             if (KINDS.stream().noneMatch(glob::matches)) {
                 throw section.at("events")
-                        .wrong("\"" + glob + "\" matches no event; events are " + String.join(", ", KINDS)
+                        .wrong("\"" + glob + "\" matches no event type; valid types are " + String.join(", ", KINDS)
                                 + Spelling.meant(glob.pattern(), KINDS));
             }
         }

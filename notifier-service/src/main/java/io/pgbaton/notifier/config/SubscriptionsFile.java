@@ -29,26 +29,26 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/// The subscriptions as a person wrote them. Reads all or nothing: whoever mistypes a severity must hear it
-/// when he writes it, not at the failover that nobody is told of.
+/// Loads and validates the subscriptions file. Any error rejects the whole file, so that a typo is reported
+/// immediately and not discovered after a missed failover notification.
 public final class SubscriptionsFile {
 
     private static final String ACKNOWLEDGE = "acknowledge-failovers";
     private static final String LENT = "shared-secrets";
 
     static final List<KnownKey> KEYS = List.of(
-            KnownKey.text("page", "where people see the monitor's pages: messages lead there"),
-            new KnownKey("clusters", KnownKey.Form.TREE, "patterns of names, and the labels of those clusters"),
-            new KnownKey("smtp", KnownKey.Form.TREE, "how mail leaves"),
+            KnownKey.text("page", "base URL of the web UI, used for links in messages"),
+            new KnownKey("clusters", KnownKey.Form.TREE, "cluster labels, by cluster name pattern"),
+            new KnownKey("smtp", KnownKey.Form.TREE, "SMTP server settings"),
             KnownKey.texts(
                     ACKNOWLEDGE,
-                    "clusters in which who takes a lost primary on also acknowledges the failover, so that the next one"
-                            + " need not wait for minimum-failover-interval (default: none)"),
+                    "clusters in which acknowledging a lost-primary incident also acknowledges the failover, so that the"
+                            + " next failover does not wait for minimum-failover-interval (default: none)"),
             KnownKey.texts(
                     LENT,
-                    "variables, and files beside this one, that what is subscribed through REST may refer to, with * and"
-                            + " ? (default: none)"),
-            new KnownKey("subscriptions", KnownKey.Form.TREE, "who hears of what"));
+                    "environment variables, and files in this directory, that API-managed subscriptions may reference;"
+                            + " supports * and ? (default: none)"),
+            new KnownKey("subscriptions", KnownKey.Form.TREE, "routes from events to receivers"));
 
     private final Path file;
     private final SecretReader secrets;
@@ -74,17 +74,18 @@ public final class SubscriptionsFile {
         return read(SharedSubscriptions.NONE);
     }
 
-    /// Its own, and those that were made through REST.
+    /// Loads the file and combines it with the API-managed subscriptions.
     public Subscriptions read(SharedSubscriptions shared) throws InvalidSubscriptions {
         try {
             return read(Files.readString(file), shared);
         } catch (IOException e) {
             throw new InvalidSubscriptions(
-                    file.toString(), 0, "", "cannot be read; pgbaton.notifier.subscriptions names this file");
+                    file.toString(), 0, "", "cannot read the file; check pgbaton.notifier.subscriptions");
         }
     }
 
-    /// As if `yaml` stood in the file, for who may not see this host's secrets. Nobody can be told by the answer.
+    /// Validates `yaml` as if it were the file, without exposing this host's secrets. The result cannot be used for
+    /// delivery.
     public Subscriptions check(String yaml) throws InvalidSubscriptions {
         return new SubscriptionsFile(file, secrets.checking()).read(yaml, SharedSubscriptions.NONE);
     }
@@ -114,7 +115,7 @@ public final class SubscriptionsFile {
             add(lent.read(section, endpoints), section, subscriptions);
         }
         if (server.isEmpty() && endpoints.values().stream().anyMatch(Mailbox.class::isInstance)) {
-            throw root.at("smtp").wrong("mail is wanted and there is no server: host and from are needed");
+            throw root.at("smtp").wrong("email receivers require an SMTP server; set host and from");
         }
         return new Subscriptions(
                 new Routing(List.copyOf(subscriptions.values()), reader.labels()),
@@ -128,7 +129,7 @@ public final class SubscriptionsFile {
             throws InvalidSubscriptions {
         if (all.putIfAbsent(subscription.name(), subscription) != null) {
             throw section.at(SharedSubscriptions.NAME)
-                    .wrong("\"" + subscription.name() + "\" is the name of an earlier one");
+                    .wrong("\"" + subscription.name() + "\" is already the name of another subscription");
         }
     }
 
@@ -143,7 +144,7 @@ public final class SubscriptionsFile {
     private static Optional<URI> page(Section page) throws InvalidSubscriptions {
         Optional<String> address = page.optionalText();
         if (address.isPresent() && !address.get().matches("https?://[^\\s/?#]+[^\\s?#]*")) {
-            throw page.wrong("\"" + address.get() + "\" is not where people see the monitor's pages, like"
+            throw page.wrong("\"" + address.get() + "\" is not a valid web UI URL, such as"
                     + " https://pgbaton.example.com");
         }
         return address.map(URI::create);

@@ -11,7 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// The subscriptions file as a JSON Schema, for editors: made of the same keys that the file is checked by.
+/// Generates a JSON Schema of the subscriptions file for editors, from the same key definitions that validate it.
 public final class SubscriptionsSchema {
 
     private static final String ADDITIONAL = "additionalProperties";
@@ -21,7 +21,7 @@ public final class SubscriptionsSchema {
     public static String text() {
         Map<String, Object> schema = new LinkedHashMap<>();
         schema.put("$schema", "https://json-schema.org/draft/2020-12/schema");
-        schema.put("title", "pgbaton: who hears of what");
+        schema.put("title", "pgbaton notifier subscriptions");
         schema.putAll(object(
                 SubscriptionsFile.KEYS,
                 Map.of(
@@ -31,7 +31,7 @@ public final class SubscriptionsSchema {
         try {
             return JsonCodec.mapper().writerWithDefaultPrettyPrinter().writeValueAsString(schema) + "\n";
         } catch (JsonProcessingException e) {
-            throw new UncheckedIOException("cannot write the schema", e);
+            throw new UncheckedIOException("Failed to write the subscriptions schema", e);
         }
     }
 
@@ -75,7 +75,7 @@ public final class SubscriptionsSchema {
         return object;
     }
 
-    /// A single one stands for a list of one.
+    /// Accepts a single element in place of a list.
     private static Map<String, Object> list(Map<String, Object> element) {
         Map<String, Object> list = new LinkedHashMap<>();
         list.put("type", "array");

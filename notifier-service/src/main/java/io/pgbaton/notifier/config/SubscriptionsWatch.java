@@ -8,9 +8,9 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The subscriptions in force: those of the file, and those that were made through REST. Looks at the file, and the
-/// files it names, again and again: what has changed and is right takes its place, what is not leaves the old in force
-/// and is complained of once.
+/// Holds the active subscriptions, both from the file and API-managed, and polls the file and the files that it
+/// references. A valid change is applied. An invalid change is logged once and the previous configuration stays
+/// active.
 public final class SubscriptionsWatch {
 
     private static final Logger LOG = LoggerFactory.getLogger(SubscriptionsWatch.class);
@@ -31,8 +31,8 @@ public final class SubscriptionsWatch {
         List<String> unprotected = now.directory().unprotected();
         if (!unprotected.isEmpty()) {
             LOG.warn(
-                    "told without TLS, so that others on the way can read it and change it: {}. Use https, and for mail"
-                            + " tls: required",
+                    "These receivers do not use TLS, so notifications can be read or modified in transit: {}. Use https,"
+                            + " and tls: required for email",
                     String.join(", ", unprotected));
         }
     }
@@ -45,18 +45,18 @@ public final class SubscriptionsWatch {
         return inForce.get();
     }
 
-    /// What was made through REST, as far as this instance knows; some of it may not be in force here.
+    /// Returns the API-managed subscriptions known to this instance. Some of them may not be active here.
     public synchronized SharedSubscriptions shared() {
         return shared;
     }
 
-    /// From now on these are what was made through REST.
+    /// Replaces the API-managed subscriptions and reloads.
     public synchronized void share(SharedSubscriptions now) {
         shared = now;
         look();
     }
 
-    /// Why something that was written is not in force; a line each.
+    /// Returns one message for each change that could not be applied.
     public synchronized List<String> complaints() {
         return complaints;
     }
@@ -66,11 +66,11 @@ public final class SubscriptionsWatch {
         try {
             Subscriptions now = read(wrong);
             if (!now.equals(inForce.getAndSet(now))) {
-                LOG.info("{} has changed and is in force: {}", file.file(), now.inWords());
+                LOG.info("Reloaded {}: {}", file.file(), now.inWords());
                 warnOfPlainText(now);
             }
         } catch (InvalidSubscriptions e) {
-            wrong.add("the changed subscriptions are not used, the old ones stay in force: " + e.getMessage());
+            wrong.add("Failed to reload the subscriptions; still using the previous ones: " + e.getMessage());
         }
         if (!wrong.equals(complaints)) {
             complaints = List.copyOf(wrong);
@@ -78,8 +78,8 @@ public final class SubscriptionsWatch {
         }
     }
 
-    /// What was made through REST is right where it was made. Should this host lack something that it needs, then only
-    /// that one is left out here, unless it was in force.
+    /// An API-managed subscription was validated by the instance that accepted it, but may need a secret that this
+    /// host lacks. Only that subscription is skipped, unless it is already active here.
     private Subscriptions read(List<String> wrong) throws InvalidSubscriptions {
         SharedSubscriptions usable = shared;
         while (true) {
@@ -91,7 +91,7 @@ public final class SubscriptionsWatch {
                 if (odd.isEmpty()) {
                     throw e;
                 }
-                wrong.add("a subscription that was made through REST is left out here: " + e.getMessage());
+                wrong.add("Skipping an API-managed subscription that is invalid on this instance: " + e.getMessage());
                 usable = usable.leavingOut(odd.get());
             }
         }

@@ -13,10 +13,10 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/// Reads a `to`: any number of receivers, each by the channel that its first key names.
+/// Parses a `to` section. The type of each receiver is determined by its identifying key.
 record TargetsReader(List<EndpointReader> channels) {
 
-    /// Puts how they are reached among the `endpoints` that are known already.
+    /// Returns the receiver IDs and adds the receivers to `endpoints`.
     List<Target> read(Section to, Map<Target, Endpoint> endpoints) throws InvalidSubscriptions {
         Set<Target> targets = new LinkedHashSet<>();
         for (Section each : to.each()) {
@@ -24,14 +24,14 @@ record TargetsReader(List<EndpointReader> channels) {
                 Target target = endpoint.target();
                 Endpoint known = endpoints.putIfAbsent(target, endpoint);
                 if (known != null && !known.equals(endpoint)) {
-                    throw each.wrong("\"" + target.name() + "\" is also the name of a " + target.kind()
-                            + " with another address or secret");
+                    throw each.wrong("\"" + target.name() + "\" is already the name of a " + target.kind()
+                            + " receiver with a different address or secret");
                 }
                 targets.add(target);
             }
         }
         if (targets.isEmpty()) {
-            throw to.wrong("at least one of " + names() + " is needed");
+            throw to.wrong("at least one of " + names() + " is required");
         }
         return List.copyOf(targets);
     }
@@ -46,7 +46,7 @@ record TargetsReader(List<EndpointReader> channels) {
             channel.keys().stream().map(KnownKey::name).forEach(keys::add);
         }
         section.allowOnly(keys);
-        throw section.wrong("one of " + names() + " is needed");
+        throw section.wrong("one of " + names() + " is required");
     }
 
     private String names() {

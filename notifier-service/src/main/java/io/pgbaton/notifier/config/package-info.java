@@ -1,4 +1,4 @@
-/// The service's settings and the subscriptions file.
+/// The service's settings, the subscriptions file, and the API-managed subscriptions with their storage.
 @NullMarked
 package io.pgbaton.notifier.config;
 

@@ -3,5 +3,5 @@ package io.pgbaton.notifier.delivery;
 import java.time.Duration;
 import java.time.Instant;
 
-/// One try, the `number`th from 1.
+/// One delivery attempt. `number` starts at 1.
 public record Attempt(int number, Instant at, AttemptOutcome outcome, Duration took) {}

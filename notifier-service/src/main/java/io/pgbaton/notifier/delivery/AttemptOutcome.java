@@ -3,37 +3,37 @@ package io.pgbaton.notifier.delivery;
 import java.time.Duration;
 import java.time.Instant;
 
-/// How one attempt ended. `reply` is the receiver's own answer, an HTTP status or an SMTP reply, or what went wrong
-/// before there was one; a line, without secrets.
+/// The result of one delivery attempt. `reply` is the receiver's response (an HTTP status or SMTP reply) or a
+/// description of the error. It is a single line without secrets.
 public sealed interface AttemptOutcome {
 
     String reply();
 
     record Delivered(String reply) implements AttemptOutcome {}
 
-    /// The receiver does not have it.
+    /// Any outcome in which the message was not delivered.
     sealed interface Undelivered extends AttemptOutcome {}
 
-    /// May work later. `pause` is how long the receiver asked to be left alone; zero: it said nothing.
+    /// A temporary failure. `pause` is the delay that the receiver requested, or zero.
     record Failed(String reply, Duration pause) implements Undelivered {
         public static Failed because(String reply) {
             return new Failed(reply, Duration.ZERO);
         }
     }
 
-    /// Will never work: the same attempt would get the same answer.
+    /// A permanent failure: a retry would get the same response.
     record Refused(String reply) implements Undelivered {}
 
-    /// The receiver does not want anything any more (HTTP 410).
+    /// The receiver accepts no further deliveries (HTTP 410).
     record Gone(String reply) implements Undelivered {}
 
-    /// Nothing was sent, and no fault of the receiver: it is not the time for it.
+    /// Nothing was sent because the delivery is not due until `until`. This is not a receiver failure.
     record Postponed(Instant until, String reply) implements Undelivered {}
 
-    /// Nothing was sent, and nothing will be: nobody wants to hear it any more.
+    /// The delivery was suppressed and will not be sent.
     record Withheld(String reply) implements Undelivered {}
 
-    /// The name of it in metrics and in the log.
+    /// Returns the name of this outcome in metrics and in the delivery log.
     default String label() {
         return switch (this) {
             case Delivered _ -> "delivered";

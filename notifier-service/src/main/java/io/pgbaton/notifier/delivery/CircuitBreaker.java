@@ -3,26 +3,26 @@ package io.pgbaton.notifier.delivery;
 import java.time.Duration;
 import java.time.Instant;
 
-/// Whether a receiver is worth trying. One that fails several times in a row is left alone for a while, then tried
-/// with one delivery; that spares it, and spares the waiting deliveries their attempts.
+/// A per-receiver circuit breaker. It opens after several consecutive failures and later lets one probe through.
+/// This protects the receiver and preserves the retry attempts of queued deliveries.
 public sealed interface CircuitBreaker {
 
     static CircuitBreaker fresh() {
         return new Closed(0);
     }
 
-    /// Working, with this many failures in a row.
+    /// The normal state, with the number of consecutive failures.
     record Closed(int failures) implements CircuitBreaker {}
 
-    /// Left alone until `until`. `pause` is how long, and doubles with each failed probe.
+    /// No attempts are made before `until`. `pause` doubles with each failed probe.
     record Open(Instant until, Duration pause) implements CircuitBreaker {}
 
-    /// When it opens (failures in a row), for how long at first, and at most.
+    /// The number of consecutive failures that opens the breaker, and the initial and maximum pause.
     record Rules(int failures, Duration pause, Duration longest) {
         public static final Rules DEFAULT = new Rules(5, Duration.ofSeconds(15), Duration.ofMinutes(5));
     }
 
-    /// How many deliveries may be under way at once.
+    /// Returns how many deliveries may be in flight.
     default int allows(int normally, Instant now) {
         return switch (this) {
             case Closed _ -> normally;
@@ -42,13 +42,13 @@ public sealed interface CircuitBreaker {
         return switch (this) {
             case Closed closed when closed.failures + 1 < rules.failures -> new Closed(closed.failures + 1);
             case Closed _ -> new Open(now.plus(rules.pause), rules.pause);
-            // a late failure of a delivery that was under way when it opened says nothing new
+            // Ignore late failures of deliveries that were in flight when the breaker opened.
             case Open open when now.isBefore(open.until) -> open;
             case Open open -> reopened(open, rules, now);
         };
     }
 
-    /// The receiver itself asked to be left alone (`Retry-After`).
+    /// Opens the breaker for the delay that the receiver requested with `Retry-After`.
     default CircuitBreaker asked(Duration pause, Instant now) {
         return new Open(now.plus(pause), pause);
     }
@@ -59,7 +59,7 @@ public sealed interface CircuitBreaker {
         return new Open(now.plus(pause), pause);
     }
 
-    /// For a gauge: 0 closed, 1 about to be probed, 2 open.
+    /// Returns the gauge value: 0 for closed, 1 for half-open, 2 for open.
     default int level(Instant now) {
         return switch (this) {
             case Closed _ -> 0;

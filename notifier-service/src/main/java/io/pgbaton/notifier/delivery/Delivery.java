@@ -4,8 +4,8 @@ import io.pgbaton.contracts.ClusterEvent;
 import io.pgbaton.notifier.incident.Notice;
 import io.pgbaton.notifier.incident.StableId;
 
-/// One event on its way to one receiver. `id` is all a receiver needs to know a repetition: it depends on nothing
-/// but event, subscription and target.
+/// The delivery of one event to one receiver. `id` depends only on the event, the subscription and the receiver, so
+/// receivers can use it to deduplicate.
 public record Delivery(String id, Notice notice, String subscription, Target target) {
 
     private static final String PREFIX = "dlv_";

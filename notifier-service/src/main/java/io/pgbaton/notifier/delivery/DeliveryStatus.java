@@ -1,15 +1,15 @@
 package io.pgbaton.notifier.delivery;
 
-/// How a delivery stands in the log.
+/// The status of a delivery in the delivery log.
 public enum DeliveryStatus {
-    /// To be delivered by this instance, which has it in memory.
+    /// Pending and claimed by this instance, which holds it in memory.
     HERE("pending"),
-    /// To be delivered by whoever takes it.
+    /// Pending and unclaimed.
     ANYWHERE("pending"),
     DELIVERED("delivered"),
-    /// Given up, and in the dead letters.
+    /// Failed permanently and written to the dead-letter topic.
     DEAD("dead"),
-    /// Not told, since nobody wanted to hear it when it was due.
+    /// Suppressed when it became due.
     WITHHELD("withheld");
 
     private final String state;
@@ -18,7 +18,7 @@ public enum DeliveryStatus {
         this.state = state;
     }
 
-    /// As the table and the REST answer say it.
+    /// Returns the value used in the table and the REST API.
     public String state() {
         return state;
     }

@@ -2,11 +2,11 @@ package io.pgbaton.notifier.delivery;
 
 import io.pgbaton.contracts.id.ClusterId;
 
-/// What keeps its order: the deliveries about one cluster to one receiver.
+/// The unit of ordering: deliveries for one cluster to one receiver are sent in order.
 public record OrderingKey(ClusterId cluster, Target target) {
 
-    /// Odd, and with bits all over: names that end in numbers have hash codes that lie close together, and a sum of
-    /// them would put most lanes of a fleet into the same places of a map.
+    /// An odd multiplier with well-mixed bits. Names with numeric suffixes have adjacent hash codes, so a plain sum
+    /// would put most of a fleet's lanes into the same buckets.
     private static final int SPREAD = 0x9E3779B1;
 
     @Override

@@ -3,8 +3,8 @@ package io.pgbaton.notifier.delivery;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/// How far a delivery has come. `since` is when it was taken up, `due` when it is to be tried; `last` is the last
-/// attempt of this run, `givenUp` why there will be no other.
+/// The progress of a delivery. `since` is when it was queued and `due` is the time of the next attempt. `last` is
+/// the latest attempt by this process. `abandoned` is the reason why no further attempt will be made.
 public record Progress(
         int attempts,
         Instant since,
@@ -20,12 +20,12 @@ public record Progress(
         return new Progress(attempt.number(), since, due, attempt, givenUp);
     }
 
-    /// Nothing was tried: all begins anew then.
+    /// Restarts the retry schedule at `until`, without counting an attempt.
     public Progress postponed(Instant until) {
         return new Progress(attempts, until, until, last, givenUp);
     }
 
-    /// `due` is when to try to bury it again, should that fail.
+    /// Abandons the delivery. `due` is when to retry writing the dead letter if that fails.
     public Progress givenUp(String why, Instant due) {
         return new Progress(attempts, since, due, last, why);
     }

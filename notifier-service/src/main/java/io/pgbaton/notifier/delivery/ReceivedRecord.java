@@ -4,5 +4,5 @@ import io.pgbaton.contracts.ClusterEvent;
 import io.pgbaton.notifier.incident.EventPosition;
 import java.util.Optional;
 
-/// A record of the bus: an event, or something that is none and is passed over in its turn.
+/// A Kafka record. `event` is empty if the record is not a valid event; it is then skipped in offset order.
 public record ReceivedRecord(EventPosition position, Optional<ClusterEvent> event) {}

@@ -4,11 +4,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 
-/// How long to wait before each attempt; after the last there is no other. `jitter` is the share of a wait that
-/// chance may add, so that a receiver that comes back is not met by everybody in the same second.
+/// The delay before each delivery attempt. `jitter` is the maximum random fraction added to a delay, so that
+/// retries do not all reach a recovering receiver at once.
 public record RetrySchedule(List<Duration> waits, double jitter) {
 
-    /// Standard Webhooks' schedule, for three days, with more attempts at its beginning: a person on call waits.
+    /// The three-day schedule of Standard Webhooks, with more early attempts because on-call alerts are urgent.
     public static final RetrySchedule DEFAULT = new RetrySchedule(
             List.of(
                     Duration.ZERO,
@@ -28,39 +28,39 @@ public record RetrySchedule(List<Duration> waits, double jitter) {
     public RetrySchedule {
         waits = List.copyOf(waits);
         if (waits.isEmpty() || waits.stream().anyMatch(Duration::isNegative)) {
-            throw new IllegalArgumentException("a retry schedule is one or more waits, none negative: " + waits);
+            throw new IllegalArgumentException("The retry schedule must have at least one delay and none may be negative: " + waits);
         }
         if (jitter < 0 || jitter > 1) {
-            throw new IllegalArgumentException("retry jitter " + jitter + " is out of range: 0 to 1");
+            throw new IllegalArgumentException("Retry jitter " + jitter + " must be between 0 and 1");
         }
     }
 
-    /// What follows a failed attempt.
+    /// What to do after a failed attempt.
     public sealed interface Next {}
 
     public record Again(Duration in) implements Next {}
 
     public record Never(String why) implements Next {}
 
-    /// What is known of a delivery after a failed attempt: how many were made, since when it is being tried, and
-    /// how long the receiver asked to be left alone (zero: not at all).
+    /// A delivery after a failed attempt: the number of attempts, when it was queued, and the delay that the
+    /// receiver requested (zero if none).
     public record Failed(int attempts, Instant since, Duration asked) {}
 
-    /// `chance` is from 0 (inclusive) to 1 (exclusive).
+    /// Decides whether to retry. `random` is between 0 (inclusive) and 1 (exclusive).
     public Next after(Failed failed, Instant now, double chance) {
         if (failed.attempts() >= waits.size()) {
-            return new Never("no success in " + failed.attempts() + " attempts");
+            return new Never("gave up after " + failed.attempts() + " attempts");
         }
         Duration age = Duration.between(failed.since(), now);
-        // a delivery that only waited for a closed breaker has attempts left, but must come to an end too
+        // A delivery that was blocked by an open circuit breaker has attempts left, but must still expire.
         if (age.compareTo(span()) > 0) {
-            return new Never("no success in " + age.toMinutes() + " minutes");
+            return new Never("gave up after " + age.toMinutes() + " minutes");
         }
         Duration wait = jittered(waits.get(failed.attempts()), chance);
         return new Again(wait.compareTo(failed.asked()) >= 0 ? wait : failed.asked());
     }
 
-    /// The longest a delivery is tried.
+    /// Returns how long a delivery is retried at most.
     public Duration span() {
         return jittered(waits.stream().reduce(Duration.ZERO, Duration::plus), 1);
     }

@@ -2,17 +2,17 @@ package io.pgbaton.notifier.delivery;
 
 import java.util.Set;
 
-/// Who is told: a mailbox, by its address, or another receiver, by the name it has in the subscriptions file. Never an
-/// address with a secret in it, since this stands in the log. `kind` is the channel, as metrics and the log call it.
+/// Identifies a receiver by its type and its email address or configured name. It appears in logs and metrics, so
+/// it never contains a secret URL.
 public record Target(String kind, String name) {
 
-    /// Programs that take many events in one request.
+    /// Webhooks that accept many events per request.
     private static final String BATCH = "batch";
 
-    /// These keep an alert until it is resolved; telling them that it is over wakes nobody.
+    /// Services that keep an alert open until it is resolved. Resolving an alert does not page anyone.
     private static final Set<String> KEEPING_ALERTS = Set.of("pagerduty", "opsgenie");
 
-    /// The kinds that may show something as wrong until they are told that it is over.
+    /// Receiver types that may display a problem until they are notified that it is resolved.
     public static final Set<String> SHOWING_STATE = Set.of("pagerduty", "opsgenie", "alertmanager", "post");
 
     private static final Set<String> READ_BY_PEOPLE = Set.of("mail", "slack", "teams", "post");
@@ -29,12 +29,13 @@ public record Target(String kind, String name) {
         return new Target(BATCH, name);
     }
 
-    /// What is due to it at the same time is sent in one: any number may be under way at once.
+    /// Whether deliveries that are due together are sent as one message, so that concurrency needs no limit.
     public boolean gathers() {
         return isForPeople() || kind.equals(BATCH);
     }
 
-    /// People want to hear what matters, once; programs want everything, at once.
+    /// Whether the receiver notifies people. Such receivers get deduplicated, grouped messages; automated receivers
+    /// get every event immediately.
     public boolean isForPeople() {
         return READ_BY_PEOPLE.contains(kind) || keepsAlerts();
     }
@@ -43,12 +44,13 @@ public record Target(String kind, String name) {
         return KEEPING_ALERTS.contains(kind);
     }
 
-    /// Whoever was told that something is wrong also hears when it is over, whatever kinds of events he asked for.
+    /// Whether a receiver that was notified of an incident also gets its resolution, regardless of its event
+    /// filter.
     public boolean followsIncidents() {
         return isForPeople() || isReminded();
     }
 
-    /// It is told again and again of what is open, and of that the log knows nothing.
+    /// Whether open incidents are re-sent periodically. These resends are not recorded in the delivery log.
     public boolean isReminded() {
         return kind.equals("alertmanager");
     }

@@ -3,8 +3,8 @@ package io.pgbaton.notifier.delivery;
 import java.time.Duration;
 import java.time.Instant;
 
-/// How many deliveries a receiver takes in a second: as many may come at once after a quiet one, and none is lost for
-/// having come too early. `left` were left at `at`.
+/// Rate-limits deliveries to a receiver, allowing a burst of `perSecond`. Excess deliveries wait and are never
+/// dropped. `tokens` is the balance at time `at`.
 public record TokenBucket(int perSecond, double left, Instant at) {
 
     public static TokenBucket full(int perSecond, Instant now) {

@@ -1,4 +1,4 @@
-/// What is to be delivered to whom, how far it has come, and when it is tried next. Values only.
+/// Immutable values that describe deliveries, attempts, retries and circuit breakers. No I/O.
 @NullMarked
 package io.pgbaton.notifier.delivery;
 

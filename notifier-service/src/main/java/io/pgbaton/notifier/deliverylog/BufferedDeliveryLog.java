@@ -19,11 +19,11 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The delivery log as the rest of the service sees it: it may be away at any time. While it is away nothing is
-/// asked of it; what should have been written is kept, within a bound, and written when it is back.
+/// Wraps the delivery log so that the service tolerates database outages. During an outage no queries are made;
+/// writes go to a bounded buffer that is flushed after reconnecting.
 public final class BufferedDeliveryLog {
 
-    /// Notes that do not fit are let go, the oldest first: they are the memory of what was done, not what is to do.
+    /// The oldest rows are dropped when the buffer is full. They record past attempts, so no delivery is lost.
     private static final int MOST_NOTES = 10_000;
 
     private static final Logger LOG = LoggerFactory.getLogger(BufferedDeliveryLog.class);
@@ -44,7 +44,7 @@ public final class BufferedDeliveryLog {
         this.migration = migration;
     }
 
-    /// Work on the log that may find it gone.
+    /// An operation that fails if the database is unavailable.
     @FunctionalInterface
     private interface Writing {
         void run() throws LogUnavailable;
@@ -59,30 +59,30 @@ public final class BufferedDeliveryLog {
         return !everAvailable && !complained;
     }
 
-    /// True while it is there and takes less than there is to write.
+    /// Whether the database is available but cannot keep up with the writes.
     public boolean isBehind() {
         return behind;
     }
 
-    /// True when that is news.
+    /// Sets the flag and returns whether it changed.
     synchronized boolean behind(boolean now) {
         boolean changed = behind != now;
         behind = now;
         return changed;
     }
 
-    /// Notes that had no room: deliveries whose end the log will never show.
+    /// Returns the number of dropped rows, whose outcomes will never appear in the delivery log.
     public synchronized long lost() {
         return lost;
     }
 
-    /// True when these are recorded; false when the log is away.
+    /// Records new deliveries. Returns false if the database is unavailable.
     public boolean open(Collection<QueuedDelivery> here, Collection<QueuedDelivery> anywhere) {
         return attempt(() -> log.open(here, anywhere));
     }
 
-    /// Which of these have to wait for another delivery of their incident that is not in this instance's hands.
-    /// None while the log is away.
+    /// Returns the IDs of the deliveries that must wait for an earlier delivery of the same incident that this
+    /// instance has not claimed. Returns an empty set if the database is unavailable.
     public Set<String> elsewhere(Collection<QueuedDelivery> queuedDeliveries) {
         List<QueuedDelivery> following = queuedDeliveries.stream()
                 .filter(queued -> !queued.delivery().notice().incident().isEmpty()
@@ -103,7 +103,7 @@ public final class BufferedDeliveryLog {
                 .collect(Collectors.toSet());
     }
 
-    /// Records all of these, now or later.
+    /// Records the rows, buffering them if necessary.
     void note(Collection<DeliveryRows.Row> ended) {
         Map<String, DeliveryRows.Row> rows = new LinkedHashMap<>();
         ended.forEach(row -> rows.put(row.queued().id(), row));
@@ -117,11 +117,11 @@ public final class BufferedDeliveryLog {
                 away(e);
             }
         }
-        // one by one: it may be that only one of them is refused
+        // Retry row by row, because the database may have rejected only one of them.
         rows.values().forEach(row -> note(row.queued(), row.status()));
     }
 
-    /// True when this is recorded; false when it will be, later.
+    /// Records a delivery's status. Returns false if the row was buffered or rejected.
     public boolean note(QueuedDelivery queued, DeliveryStatus status) {
         DeliveryRows.Row note = new DeliveryRows.Row(queued, status);
         if (keptWhileAway(note)) {
@@ -156,7 +156,7 @@ public final class BufferedDeliveryLog {
         attempt(log::releaseAll);
     }
 
-    /// Drops some of what ended longer ago than `kept`.
+    /// Deletes a batch of completed deliveries that are older than `retention`.
     public void prune(Duration kept, int most) {
         attempt(() -> log.prune(kept, most));
     }
@@ -165,7 +165,7 @@ public final class BufferedDeliveryLog {
         attempt(disabled::synchronize);
     }
 
-    /// Nothing while the log is away.
+    /// Claims due deliveries. Returns an empty list if the database is unavailable.
     public List<QueuedDelivery> claim(int most, Instant horizon, Set<Target> except) {
         if (!isAvailable()) {
             return List.of();
@@ -178,22 +178,22 @@ public final class BufferedDeliveryLog {
         }
     }
 
-    /// Tries to reach the log again; true when it is back, with all notes written.
+    /// Tries to reconnect. Returns true once the database is available and the buffer has been flushed.
     public boolean reconnect() {
         try {
             if (!everReached()) {
                 migration.run();
-                // what an earlier run of this instance had in hand is nobody's
+                // Release the claims left by a previous run of this instance.
                 log.releaseAll();
             }
             disabled.synchronize();
             int written = writeNotes();
-            LOG.info("the history database is there: deliveries are recorded ({} from memory)", written);
+            LOG.info("Connected to the history database; wrote {} buffered rows to the delivery log", written);
             return true;
         } catch (LogUnavailable e) {
             away(e);
         } catch (RuntimeException e) {
-            // Flyway and the pool throw what they like; none of it may end the thread that tries again
+            // Flyway and the pool throw unchecked exceptions, which must not kill the reconnecting thread.
             away(new LogUnavailable(e));
         }
         return false;
@@ -216,7 +216,7 @@ public final class BufferedDeliveryLog {
         return written;
     }
 
-    /// The oldest note; when there is none, the log is available from this moment on: nothing can slip in between.
+    /// Returns the oldest buffered row. If there is none, atomically marks the database as available.
     private synchronized DeliveryRows.@Nullable Row next() {
         DeliveryRows.Row first = notes.peekFirst();
         if (first == null) {
@@ -261,7 +261,7 @@ public final class BufferedDeliveryLog {
 
     private synchronized void refused(LogUnavailable why) {
         lost++;
-        LOG.error("the history database does not take a row of the delivery log: {}", why.getMessage());
+        LOG.error("Failed to write a row to the delivery log: {}", why.getMessage());
     }
 
     private synchronized void keep(DeliveryRows.Row note) {
@@ -269,17 +269,17 @@ public final class BufferedDeliveryLog {
             notes.removeFirst();
             lost++;
         }
-        // its delivery stays in memory, so nobody else is to take it
+        // The delivery stays in memory, so no other instance may claim it.
         DeliveryStatus status = note.status() == DeliveryStatus.ANYWHERE ? DeliveryStatus.HERE : note.status();
         notes.addLast(new DeliveryRows.Row(note.queued(), status));
     }
 
-    /// Whoever finds the database away says so, and nobody asks it for anything until it is back.
+    /// Marks the database as unavailable, which stops all queries until the next successful reconnect.
     public synchronized void away(LogUnavailable why) {
         available = false;
         if (!complained) {
             complained = true;
-            LOG.warn("the history database is away: delivering from memory until it is back ({})", why.getMessage());
+            LOG.warn("Cannot reach the history database; delivering from memory until it is available: {}", why.getMessage());
         }
     }
 }

@@ -8,7 +8,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// Values of many rows as one array a column, for `unnest`: any number of rows is one statement.
+/// Binds rows as one array per column for `unnest`, so that one statement writes any number of rows.
 record Columns<T>(List<Column<T>> all) {
 
     record Column<T>(String type, Function<T, @Nullable Object> value) {}
@@ -21,7 +21,7 @@ record Columns<T>(List<Column<T>> all) {
         return new Column<>("bigint", value);
     }
 
-    /// As microseconds since 1970: PostgreSQL reads a number sooner than a date.
+    /// Encodes a time as microseconds since the epoch, which PostgreSQL parses faster than a timestamp.
     static <T> Column<T> time(Function<T, @Nullable Instant> value) {
         return number(row -> {
             Instant time = value.apply(row);
@@ -30,7 +30,7 @@ record Columns<T>(List<Column<T>> all) {
     }
 
     @SafeVarargs
-    @SuppressWarnings("varargs") // List.of keeps no array
+    @SuppressWarnings("varargs") // List.of copies the array.
     static <T> Columns<T> of(Column<T>... all) {
         return new Columns<>(List.of(all));
     }
@@ -39,7 +39,7 @@ record Columns<T>(List<Column<T>> all) {
         return all.stream().map(column -> "?::" + column.type + "[]").collect(Collectors.joining(", "));
     }
 
-    /// Returns the place of the last.
+    /// Binds the arrays after parameter `before` and returns the index of the last parameter.
     int bind(PreparedStatement statement, int before, List<T> rows) throws SQLException {
         int at = before;
         for (Column<T> column : all) {

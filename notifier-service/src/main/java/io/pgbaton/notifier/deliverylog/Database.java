@@ -7,8 +7,8 @@ import java.util.concurrent.Semaphore;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
-/// Runs one piece of work as one transaction. A few at a time: thousands of deliveries may end in one second, and none
-/// of them is to find the pool empty. While one has just found the database away the others do not try.
+/// Runs work in a transaction. Concurrency is limited so that a burst of thousands of completed deliveries cannot
+/// exhaust the pool. After a connection failure, other callers briefly fail fast.
 public final class Database {
 
     private static final int AT_ONCE = 4;
@@ -73,7 +73,7 @@ public final class Database {
         }
     }
 
-    /// The pool hands the connection on as it is.
+    /// The pool does not reset the connection.
     private static void restore(Connection connection) throws SQLException {
         if (!connection.isClosed()) {
             connection.setAutoCommit(true);

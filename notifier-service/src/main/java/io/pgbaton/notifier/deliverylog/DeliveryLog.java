@@ -15,9 +15,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/// The table of deliveries. Every row is pending, delivered or dead, and a pending one is in the hands of at most
-/// one instance; a claim that is not renewed for 30 seconds is over, so a dead instance holds nothing back for
-/// long.
+/// The `deliveries` table. At most one instance holds the claim on a pending delivery. A claim expires after 30
+/// seconds unless it is renewed, so a crashed instance delays its deliveries only briefly.
 public final class DeliveryLog {
 
     private static final String UPDATE = """
@@ -28,8 +27,8 @@ public final class DeliveryLog {
                 result = excluded.result, reply = excluded.reply, millis = excluded.millis
             WHERE d.state = 'pending' AND d.attempts <= excluded.attempts
             """;
-    /// Not what follows in an incident before its target was told what came before, be it with another instance. An
-    /// escalation that only waits for its time is nothing that came before.
+    /// Skips a delivery while an earlier one for the same incident and receiver is pending, even on another
+    /// instance. An escalation that is not due yet does not block later deliveries.
     private static final String CLAIM = """
             WITH ready AS MATERIALIZED (
                 SELECT id FROM notifier.deliveries n
@@ -51,7 +50,8 @@ public final class DeliveryLog {
             SELECT claimed.*, coalesce(e.event, claimed.event) AS document
             FROM claimed LEFT JOIN notifier.events e ON e.id = claimed.event_id
             """;
-    /// One instance at a time claims: what another is just taking would not be seen, and be overtaken.
+    /// Serializes claims across instances. Otherwise an uncommitted claim would be invisible and could be
+    /// overtaken.
     private static final String ONE_AT_A_TIME =
             "SELECT pg_catalog.pg_advisory_xact_lock(pg_catalog.hashtext('pgbaton notifier claims'))";
 
@@ -73,7 +73,7 @@ public final class DeliveryLog {
         this.instance = instance;
     }
 
-    /// Writes down new deliveries; those it knows already stay as they are. All or none.
+    /// Atomically inserts new deliveries. Existing rows are left unchanged.
     public void open(Collection<QueuedDelivery> here, Collection<QueuedDelivery> anywhere) throws LogUnavailable {
         List<DeliveryRows.Row> rows = new ArrayList<>(here.size() + anywhere.size());
         here.forEach(queued -> rows.add(new DeliveryRows.Row(queued, DeliveryStatus.HERE)));
@@ -86,7 +86,7 @@ public final class DeliveryLog {
         }
     }
 
-    /// Writes down how deliveries stand after an attempt, and the attempts. None may be among them twice.
+    /// Records the status and latest attempt of each delivery. `rows` must not contain a delivery twice.
     void note(Collection<DeliveryRows.Row> rows) throws LogUnavailable {
         database.inTransaction(connection -> {
             DeliveryRows.insert(connection, rows, UPDATE, instance);
@@ -95,7 +95,7 @@ public final class DeliveryLog {
         });
     }
 
-    /// Takes what is due before `horizon` and in nobody's hands, but for these targets.
+    /// Claims unclaimed deliveries that are due before `horizon`, except those for the given receivers.
     public List<QueuedDelivery> claim(int most, Instant horizon, Set<Target> except) throws LogUnavailable {
         return database.inTransaction(connection -> {
             try (PreparedStatement lock = connection.prepareStatement(ONE_AT_A_TIME);
@@ -121,7 +121,7 @@ public final class DeliveryLog {
         });
     }
 
-    /// Who is still to be told something of these incidents by another instance, or by nobody yet.
+    /// Returns the pending notifications for these incidents that are unclaimed or claimed by another instance.
     Set<Owed> elsewhere(Collection<String> incidents) throws LogUnavailable {
         return database.inTransaction(connection -> {
             try (PreparedStatement select = connection.prepareStatement(ELSEWHERE)) {
@@ -140,7 +140,7 @@ public final class DeliveryLog {
 
     record Owed(String incident, Target target) {}
 
-    /// Keeps the claims of what this instance has in hand.
+    /// Renews this instance's claims on the given deliveries.
     public void renew(Collection<String> ids) throws LogUnavailable {
         update(
                 "UPDATE notifier.deliveries SET claimed_until = now() + interval '30 seconds'"
@@ -148,7 +148,7 @@ public final class DeliveryLog {
                 ids);
     }
 
-    /// Gives these up to whoever comes.
+    /// Releases the claims on the given deliveries.
     public void release(Collection<String> ids) throws LogUnavailable {
         update(
                 "UPDATE notifier.deliveries SET claimed_by = NULL, claimed_until = NULL"
@@ -166,8 +166,9 @@ public final class DeliveryLog {
         });
     }
 
-    /// Has deliveries made again, under the ids they had. Returns how many. Who shows a state is not told one that
-    /// has passed: nothing would follow that takes it back. Others are told whatever has become of the incident.
+    /// Requeues deliveries under their original IDs and returns their number. Stateful receivers are not sent an
+    /// outdated state, because no later message would correct it. Other receivers get the replay regardless of the
+    /// incident's state.
     public int replay(ReplayFilter wanted) throws LogUnavailable {
         OffsetDateTime begun = database.inTransaction(connection -> {
             try (PreparedStatement now = connection.prepareStatement("SELECT now()");
@@ -185,7 +186,8 @@ public final class DeliveryLog {
         return all;
     }
 
-    /// Some of those from before that time: whatever is made again is younger.
+    /// Replays one batch of deliveries queued before `before`. Replayed rows get a later time and are not selected
+    /// again.
     private int replay(ReplayFilter wanted, OffsetDateTime before) throws LogUnavailable {
         return database.inTransaction(connection -> {
             try (PreparedStatement update = connection.prepareStatement("""
@@ -231,7 +233,7 @@ public final class DeliveryLog {
         });
     }
 
-    /// What an earlier run of this instance had in hand, and all of this one's: nobody has them now.
+    /// Releases all claims of this instance, including those of a previous run.
     public void releaseAll() throws LogUnavailable {
         database.inTransaction(connection -> {
             try (PreparedStatement release = connection.prepareStatement("UPDATE notifier.deliveries"
@@ -242,7 +244,7 @@ public final class DeliveryLog {
         });
     }
 
-    /// Drops some of what ended longer ago than `kept`, with its attempts, and events that nothing is left of.
+    /// Deletes a batch of completed deliveries older than `retention`, their attempts, and unreferenced events.
     public void prune(Duration kept, int most) throws LogUnavailable {
         database.inTransaction(connection -> {
             try (PreparedStatement events = connection.prepareStatement("""

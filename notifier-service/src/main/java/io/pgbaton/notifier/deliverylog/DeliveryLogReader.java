@@ -18,7 +18,7 @@ import java.util.function.BiConsumer;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
-/// Answers questions about the delivery log.
+/// Queries the delivery log.
 public final class DeliveryLogReader {
 
     private final Database database;
@@ -27,8 +27,8 @@ public final class DeliveryLogReader {
         this.database = new Database(source);
     }
 
-    /// Which deliveries are asked for: of the event with this id or of this kind, about this cluster, in this
-    /// state, to this target (`kind:name`, or the name). What is empty does not matter.
+    /// Filters by event ID or type, cluster, state and receiver (`kind:name` or only the name). Empty values match
+    /// everything.
     public record Filter(String event, String cluster, String state, String target) {}
 
     public ListPage<LoggedDelivery> find(Filter filter, ListQuestion page) throws LogUnavailable {
@@ -40,7 +40,7 @@ public final class DeliveryLogReader {
                 condition.chars().filter(letter -> letter == '?').forEach(_ -> values.add(value));
             }
         };
-        // by the events, which are fewer and have the indexes
+        // Filter through the events table, which is smaller and indexed.
         narrow.accept(
                 "event_id IN (SELECT ?::text UNION ALL SELECT id FROM notifier.events WHERE kind = ?)", filter.event());
         narrow.accept("event_id IN (SELECT id FROM notifier.events WHERE event ->> 'cluster' = ?)", filter.cluster());

@@ -28,8 +28,8 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Queued deliveries as rows of `deliveries`, and their events and attempts. Any number is written by one statement,
-/// with what many have in common in it once.
+/// Maps deliveries, their events and their attempts to table rows. One statement writes any number of rows and
+/// sends shared values only once.
 final class DeliveryRows {
 
     private static final Columns<ClusterEvent> EVENT = Columns.of(
@@ -82,8 +82,7 @@ final class DeliveryRows {
             Columns.time(
                     each -> each.row.isPending() ? each.row.queued.progress().due() : null));
 
-    /// Always in the order of the ids: two instances that write the same rows wait for each other, and not
-    /// crosswise.
+    /// Inserts in ID order, so that two instances writing the same rows cannot deadlock.
     private static final String INSERT_EVENTS = """
             INSERT INTO notifier.events (id, kind, since, event)
             SELECT id, kind, now(), document::jsonb FROM unnest(%s) AS v (id, kind, document) ORDER BY id
@@ -133,7 +132,7 @@ final class DeliveryRows {
         return "to_timestamp(" + microseconds + "::float8 / 1000000)";
     }
 
-    /// A delivery as it is to stand there.
+    /// A delivery with the status to store.
     record Row(QueuedDelivery queued, DeliveryStatus status) {
 
         private boolean isPending() {
@@ -148,13 +147,14 @@ final class DeliveryRows {
             return last == null ? queued.progress().due() : last.at();
         }
 
-        /// The attempt of one that ended at its first, as nearly all do: that needs no row of its own.
+        /// Returns the attempt of a delivery that completed on its first attempt. This common case is stored
+        /// inline.
         private Optional<Attempt> only() {
             return Optional.ofNullable(queued.progress().last()).filter(last -> !isPending() && last.number() == 1);
         }
     }
 
-    /// What is told, to however many.
+    /// A notice, which is shared by the deliveries to all of its receivers.
     private record Said(Notice notice, EventPosition position) {}
 
     private record Addressee(String subscription, Target target) {}
@@ -163,7 +163,7 @@ final class DeliveryRows {
 
     private record Tried(Row row, Attempt attempt) {}
 
-    /// No row may be among them twice when `onConflict` updates.
+    /// Inserts the rows. If `onConflict` updates, `rows` must not contain a delivery twice.
     static void insert(Connection connection, Collection<Row> rows, String onConflict, String instance)
             throws SQLException {
         Map<String, ClusterEvent> events = new LinkedHashMap<>();
@@ -192,7 +192,7 @@ final class DeliveryRows {
         }
     }
 
-    /// The last attempt of each, where there is one that needs a row. The deliveries have to be there.
+    /// Inserts each delivery's latest attempt unless it is stored inline. The deliveries must already exist.
     static void insertAttempts(Connection connection, Collection<Row> rows) throws SQLException {
         List<Tried> tried = new ArrayList<>();
         for (Row row : rows) {
@@ -209,7 +209,7 @@ final class DeliveryRows {
         }
     }
 
-    /// Empty for a row whose event this version cannot read any more.
+    /// Returns empty if this version cannot parse the row's event.
     static Optional<QueuedDelivery> read(ResultSet row) throws SQLException {
         byte[] json = row.getString("document").getBytes(StandardCharsets.UTF_8);
         if (!(JsonCodec.read(json, ClusterEvent.class) instanceof JsonCodec.Known<ClusterEvent>(ClusterEvent event))) {

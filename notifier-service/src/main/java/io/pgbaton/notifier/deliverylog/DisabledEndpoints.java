@@ -9,7 +9,8 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// The receivers that want nothing any more (410 Gone). Kept in memory, and in the log as soon as it is there.
+/// Tracks receivers that responded with 410 Gone. The set is held in memory and persisted when the database is
+/// available.
 public final class DisabledEndpoints {
 
     private final Database database;
@@ -30,12 +31,12 @@ public final class DisabledEndpoints {
         gone.put(endpoint.target().toString(), new Gone(endpoint.fingerprint(), since, why));
     }
 
-    /// True for a target that any address of is disabled; for a gauge.
+    /// Whether the receiver was disabled at any address. Used for a gauge.
     public boolean contains(Target target) {
         return gone.containsKey(target.toString());
     }
 
-    /// Brings memory and table to the same: what one knows the other gets.
+    /// Merges the in-memory set and the table in both directions.
     public void synchronize() throws LogUnavailable {
         Map<String, Gone> here = Map.copyOf(gone);
         database.inTransaction(connection -> {

@@ -3,12 +3,12 @@ package io.pgbaton.notifier.config.section;
 import io.pgbaton.notifier.endpoint.Endpoint;
 import java.util.List;
 
-/// Reads the targets of one channel, as they stand below `to`.
+/// Parses the entries of one receiver type under `to`.
 public interface EndpointReader {
 
-    /// What may stand there. The first is always there, and names the channel.
+    /// Returns the allowed keys. The first key is required and identifies the receiver type.
     List<KnownKey> keys();
 
-    /// Several where one entry names several receivers.
+    /// Parses one entry, which may define several receivers.
     List<Endpoint> read(Section to) throws InvalidSubscriptions;
 }

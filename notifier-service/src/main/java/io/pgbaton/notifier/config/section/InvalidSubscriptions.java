@@ -1,7 +1,7 @@
 package io.pgbaton.notifier.config.section;
 
-/// The subscriptions cannot be used. The message is one line for a person: file, place in it, what is wrong,
-/// what is allowed.
+/// Thrown when the subscriptions are invalid. The one-line message gives the file, the location, the problem and
+/// the allowed values.
 public final class InvalidSubscriptions extends Exception {
 
     private static final long serialVersionUID = 2L;
@@ -10,8 +10,11 @@ public final class InvalidSubscriptions extends Exception {
     private final String field;
     private final String what;
 
-    /// `file` is empty for a text that somebody sent, `field` a path such as `subscriptions[1].to` or empty for the
-    /// whole, `line` 0 where nobody knows it.
+    /// Creates the exception.
+    ///
+    /// @param file empty for text submitted through the API
+    /// @param line 0 if unknown
+    /// @param field a path such as `subscriptions[1].to`, or empty for the whole document
     public InvalidSubscriptions(String file, int line, String field, String what) {
         super((file.isEmpty() ? "" : file + ": ") + place(line, field) + what);
         this.line = line;
@@ -33,7 +36,7 @@ public final class InvalidSubscriptions extends Exception {
         return field;
     }
 
-    /// Without its place.
+    /// Returns the message without the location.
     public String what() {
         return what;
     }

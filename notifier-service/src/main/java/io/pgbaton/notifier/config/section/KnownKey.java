@@ -1,18 +1,17 @@
 package io.pgbaton.notifier.config.section;
 
-/// A key that may stand in the subscriptions file, for its check, its schema and its documentation.
+/// Defines a key of the subscriptions file for validation, the JSON Schema and the documentation.
 public record KnownKey(String name, Form form, String meaning) {
 
-    /// What its value looks like.
     public enum Form {
         TEXT,
-        /// One or a list of them.
+        /// A string or a list of strings.
         TEXTS,
         NUMBER,
         YES_NO,
-        /// Names and texts.
+        /// A mapping from names to strings.
         MAP,
-        /// Anything that YAML can say.
+        /// Any YAML value.
         TREE
     }
 

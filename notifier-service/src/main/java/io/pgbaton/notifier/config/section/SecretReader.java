@@ -18,19 +18,19 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// Follows a reference to a secret: `${env:NAME}`, or `${file:PATH}` beside the subscriptions. Never repeats
-/// what it read.
+/// Resolves references to secrets: `${env:NAME}`, or `${file:PATH}` relative to the subscriptions file. Error
+/// messages never include the value.
 public final class SecretReader {
 
     private static final Pattern REFERENCE = Pattern.compile("\\$\\{(env|file):([^{}]+)}");
 
-    /// Far more than a key, or all authorities that a host knows.
+    /// Far larger than any key or system CA bundle.
     private static final int MOST_BYTES = 1 << 20;
 
     private final UnaryOperator<@Nullable String> environment;
     private final Predicate<String> lent;
     private final KnownSecrets known;
-    /// The files that the notifier's own subscriptions have named.
+    /// The files that the subscriptions file has referenced.
     private final Set<String> ownFiles;
     private final boolean onlyChecks;
 
@@ -51,8 +51,8 @@ public final class SecretReader {
         this.onlyChecks = onlyChecks;
     }
 
-    /// For what did not come with the file: it gets at these variables and files only, and at nothing outside the
-    /// folder. Else whoever may subscribe could have all that this host keeps sent to himself.
+    /// Returns a reader for API-managed subscriptions, limited to the matching variables and to matching files
+    /// inside the directory. Otherwise any user who may subscribe could exfiltrate this host's secrets.
     public SecretReader lending(List<Glob> names) {
         return new SecretReader(
                 environment,
@@ -62,8 +62,9 @@ public final class SecretReader {
                 onlyChecks);
     }
 
-    /// For a text that somebody only wants checked. It opens no file outside the folder but those that the notifier
-    /// uses anyway, puts no secret into a text, where it could be compared with a guess, and leaves no trace here.
+    /// Returns a reader for validating submitted text. It opens files outside the directory only if the notifier
+    /// already uses them, never interpolates a secret (which could be compared with a guess), and does not change
+    /// this reader's state.
     public SecretReader checking() {
         return new SecretReader(environment, lent, new KnownSecrets(), Set.copyOf(ownFiles), true);
     }
@@ -74,12 +75,12 @@ public final class SecretReader {
 
     private void demandLent(Section section, String name) throws InvalidSubscriptions {
         if (!lent.test(name)) {
-            throw section.wrong("what is subscribed through REST may not refer to " + name
-                    + ": shared-secrets in the notifier's own file names what it may");
+            throw section.wrong("API-managed subscriptions may not reference " + name
+                    + "; add it to shared-secrets in the subscriptions file");
         }
     }
 
-    /// All that it has ever read.
+    /// Returns all secrets read so far.
     public KnownSecrets known() {
         return known;
     }
@@ -88,7 +89,7 @@ public final class SecretReader {
         return REFERENCE.matcher(text).matches();
     }
 
-    /// The text itself, or what the reference leads to.
+    /// Returns the referenced value if the text is a reference, and otherwise the text itself.
     public String resolved(Section section) throws InvalidSubscriptions {
         return isReference(section.text()) ? referenced(section) : section.text();
     }
@@ -97,7 +98,7 @@ public final class SecretReader {
         Matcher reference = REFERENCE.matcher(section.text());
         if (!reference.matches()) {
             throw section.wrong(
-                    "a secret does not stand in this file: write ${env:NAME}, or ${file:PATH} with a file beside it");
+                    "inline secrets are not allowed; use ${env:NAME}, or ${file:PATH} relative to this file");
         }
         return value(section, reference);
     }
@@ -106,7 +107,7 @@ public final class SecretReader {
         return Secret.of(referenced(section));
     }
 
-    /// One or several, while they are changed.
+    /// Reads one secret, or several during rotation.
     public List<Secret> secrets(Section section) throws InvalidSubscriptions {
         List<Secret> all = new ArrayList<>();
         for (Section each : section.each()) {
@@ -115,7 +116,7 @@ public final class SecretReader {
         return all;
     }
 
-    /// The text with what its references lead to, wherever in it they stand.
+    /// Replaces every reference in the text with its value.
     public String filledIn(Section section, String text) throws InvalidSubscriptions {
         StringBuilder filled = new StringBuilder();
         Matcher reference = REFERENCE.matcher(text);
@@ -126,7 +127,7 @@ public final class SecretReader {
         return reference.appendTail(filled).toString();
     }
 
-    /// The text as far as it may be shown.
+    /// Replaces every reference with an ellipsis, for display.
     public static String withoutReferences(String text) {
         return REFERENCE.matcher(text).replaceAll("…");
     }
@@ -141,8 +142,8 @@ public final class SecretReader {
         try {
             known.add(secret);
         } catch (IllegalArgumentException _) {
-            // its message has the secret in it
-            throw section.wrong("what this refers to begins like an address, and is none");
+            // The exception's message contains the secret.
+            throw section.wrong("the referenced value starts like a URL but is not a valid one");
         }
     }
 
@@ -154,12 +155,12 @@ public final class SecretReader {
         demandLent(section, name);
         String value = environment.apply(name);
         if (value == null || value.isBlank()) {
-            throw section.wrong("the environment has no variable " + name);
+            throw section.wrong("the environment variable " + name + " is not set");
         }
         return value.strip();
     }
 
-    /// The lines of a file, without empty ones and comments.
+    /// Returns the lines of a file, skipping blank lines and comments.
     public List<String> lines(Section section) throws InvalidSubscriptions {
         List<String> lines = lines(section, section.text());
         for (String line : lines) {
@@ -190,15 +191,15 @@ public final class SecretReader {
         if (!onlyChecks) {
             ownFiles.add(file);
         } else if (!isInFolder(file) && !ownFiles.contains(file)) {
-            throw section.wrong("a check does not open " + file + ": only files beside the notifier's subscriptions,"
-                    + " and those that these name already");
+            throw section.wrong("validation cannot open " + file + ": it reads only files in the directory of the subscriptions file"
+                    + " and files that it already references");
         }
         Path folder = section.file().toAbsolutePath().getParent();
         try {
             Path path = folder == null ? Path.of(file) : folder.resolve(file);
-            // a device or a pipe may never end
+            // Reading a device or a pipe might never finish.
             if (Files.size(path) > MOST_BYTES || !Files.isRegularFile(path)) {
-                throw section.wrong("the file " + file + " is not a plain file of 1 MiB at most");
+                throw section.wrong("the file " + file + " must be a regular file of at most 1 MiB");
             }
             return ByteOrderMark.without(Files.readString(path));
         } catch (IOException | InvalidPathException e) {

@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/// A part of the file that knows where it stands, so that every complaint names file and place.
+/// A node of the subscriptions file with its path, so that every error can name the file and the location.
 public record Section(Path file, String path, JsonNode node) {
 
     public InvalidSubscriptions wrong(String what) {
@@ -25,18 +25,18 @@ public record Section(Path file, String path, JsonNode node) {
                 file, path.isEmpty() ? key : path + "." + key, child == null ? MissingNode.getInstance() : child);
     }
 
-    /// False for a key that is not there and for one without a value.
+    /// Returns false if the key is missing or has no value.
     public boolean isThere() {
         return !node.isMissingNode() && !node.isNull();
     }
 
     public void allowOnly(Set<String> keys) throws InvalidSubscriptions {
         if (!node.isObject()) {
-            throw wrong("names and values are expected here: " + String.join(", ", new TreeSet<>(keys)));
+            throw wrong("expected a mapping with the keys " + String.join(", ", new TreeSet<>(keys)));
         }
         for (String name : (Iterable<String>) node::fieldNames) {
             if (!keys.contains(name)) {
-                throw wrong("unknown key \"" + name + "\"; allowed are " + String.join(", ", new TreeSet<>(keys))
+                throw wrong("unknown key \"" + name + "\"; allowed keys are " + String.join(", ", new TreeSet<>(keys))
                         + Spelling.meant(name, keys));
             }
         }
@@ -48,10 +48,10 @@ public record Section(Path file, String path, JsonNode node) {
 
     public String text() throws InvalidSubscriptions {
         if (!isThere()) {
-            throw wrong("a value is needed here");
+            throw wrong("a value is required");
         }
         if (!node.isValueNode() || node.asText().isBlank()) {
-            throw wrong("one value is expected here");
+            throw wrong("expected a single value");
         }
         return node.asText().strip();
     }
@@ -65,7 +65,7 @@ public record Section(Path file, String path, JsonNode node) {
             return false;
         }
         if (!node.isBoolean()) {
-            throw wrong("\"" + node.asText() + "\" is neither true nor false");
+            throw wrong("\"" + node.asText() + "\" must be true or false");
         }
         return node.asBoolean();
     }
@@ -80,43 +80,43 @@ public record Section(Path file, String path, JsonNode node) {
         return node.asInt();
     }
 
-    /// Names, each of which matches `pattern`, and what stands behind them.
+    /// Returns a mapping of strings whose keys must match `pattern`.
     public Map<String, String> texts(String pattern) throws InvalidSubscriptions {
         Map<String, String> texts = new LinkedHashMap<>();
         if (!isThere()) {
             return texts;
         }
         if (!node.isObject()) {
-            throw wrong("names and values are expected here");
+            throw wrong("expected a mapping");
         }
         for (String name : (Iterable<String>) node::fieldNames) {
             if (!name.matches(pattern)) {
-                throw wrong("\"" + name + "\" is no name that may stand here: it has to match " + pattern);
+                throw wrong("\"" + name + "\" is not a valid name: it must match " + pattern);
             }
             texts.put(name, at(name).text());
         }
         return texts;
     }
 
-    /// What stands behind each name.
+    /// Returns the values of a mapping.
     public List<Section> named() throws InvalidSubscriptions {
         if (!isThere()) {
             return List.of();
         }
         if (!node.isObject()) {
-            throw wrong("names and values are expected here");
+            throw wrong("expected a mapping");
         }
         List<Section> named = new ArrayList<>();
         node.fieldNames().forEachRemaining(name -> named.add(at(name)));
         return named;
     }
 
-    /// The name it stands behind.
+    /// Returns this node's key.
     public String name() {
         return path.substring(path.lastIndexOf('.') + 1);
     }
 
-    /// The elements of a list; a single value stands for a list of one.
+    /// Returns the elements of a list. A single value is treated as a list of one.
     public List<Section> each() throws InvalidSubscriptions {
         if (!isThere()) {
             return List.of();

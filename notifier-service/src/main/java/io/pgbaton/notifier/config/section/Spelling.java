@@ -3,14 +3,14 @@ package io.pgbaton.notifier.config.section;
 import java.util.Collection;
 import java.util.Comparator;
 
-/// Guesses which name somebody meant who wrote one that there is not.
+/// Suggests the closest known name for a misspelled one.
 public final class Spelling {
 
     private static final int MOST_WRONG = 3;
 
     private Spelling() {}
 
-    /// To be put behind a complaint: `; did you mean "severity"?`, or nothing when none is near.
+    /// Returns a message suffix such as `; did you mean "severity"?`, or an empty string if no name is close.
     public static String meant(String written, Collection<String> known) {
         return known.stream()
                 .min(Comparator.comparingInt((String name) -> apart(written, name))
@@ -20,7 +20,7 @@ public final class Spelling {
                 .orElse("");
     }
 
-    /// How many letters are too many, missing, wrong.
+    /// Returns the Levenshtein distance.
     private static int apart(String one, String other) {
         int[] row = new int[other.length() + 1];
         for (int j = 0; j <= other.length(); j++) {

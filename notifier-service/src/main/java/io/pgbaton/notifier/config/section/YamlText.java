@@ -13,7 +13,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.stream.Collectors;
 
-/// A text in YAML, of which JSON is a part; and the lines in it where fields stand.
+/// Parses YAML (and therefore JSON) and finds the line on which a field is defined.
 public final class YamlText {
 
     private static final ObjectMapper YAML = new YAMLMapper(YAMLFactory.builder()
@@ -29,17 +29,17 @@ public final class YamlText {
         this.wanted = wanted;
     }
 
-    /// `file` is where it stands, for the complaint; empty for what somebody sent.
+    /// Parses the text. `file` is used in error messages and is empty for text submitted through the API.
     public static JsonNode tree(String file, String yaml) throws InvalidSubscriptions {
         try {
             return YAML.readTree(yaml);
         } catch (JsonProcessingException e) {
             int where = e.getLocation() == null ? 0 : e.getLocation().getLineNr();
-            throw new InvalidSubscriptions(file, where, "", "not YAML: " + inWords(e) + oddSpace(yaml));
+            throw new InvalidSubscriptions(file, where, "", "invalid YAML: " + inWords(e) + oddSpace(yaml));
         }
     }
 
-    /// What the parser was about and what it found; the places and the text that it shows between them are indented.
+    /// Extracts the parser's context and problem, dropping the indented lines with positions and source excerpts.
     private static String inWords(JsonProcessingException e) {
         String words = e.getOriginalMessage()
                 .lines()
@@ -48,17 +48,17 @@ public final class YamlText {
         return words.isEmpty() ? "unreadable" : words;
     }
 
-    /// What is copied from a page or a chat may have spaces that YAML takes for letters, and that nobody sees.
+    /// Text copied from a web page or chat may contain invisible non-breaking spaces.
     private static String oddSpace(String yaml) {
         int odd = yaml.indexOf('\u00A0');
         return odd < 0
                 ? ""
                 : "; line " + yaml.substring(0, odd + 1).lines().count()
-                        + " has a non-breaking space (U+00A0), which is no space to YAML";
+                        + " contains a non-breaking space (U+00A0), which YAML does not treat as whitespace";
     }
 
-    /// The line of a field such as `subscriptions[1].to`; of one that is missing, that of what it is missing in. 0 for
-    /// a text that cannot be read.
+    /// Returns the line of a field such as `subscriptions[1].to`, or of its closest ancestor if it is missing.
+    /// Returns 0 if the text cannot be parsed.
     public static int lineOf(String yaml, String field) {
         YamlText search = new YamlText(field);
         try (JsonParser parser = YAML.getFactory().createParser(yaml)) {
@@ -71,7 +71,7 @@ public final class YamlText {
         }
     }
 
-    /// What is being read: the values of a list, or of names.
+    /// The list or mapping that is being parsed.
     private static final class Level {
         private final String path;
         private final boolean isList;

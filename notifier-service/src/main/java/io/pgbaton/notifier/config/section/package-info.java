@@ -1,4 +1,4 @@
-/// Parts of the subscriptions file that know where they stand, the secrets they refer to, and who reads a target.
+/// Building blocks for parsing the subscriptions file: nodes with locations, key definitions and secret references.
 @NullMarked
 package io.pgbaton.notifier.config.section;
 
