@@ -19,12 +19,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Who gets what of the service at `home`, however he has logged in.
+/// Verifies which caller may use which route of the service, for any authentication method.
 record AccessMatrix(URI home) {
 
-    /// For each route: who has not logged in, then viewer, operator and admin of `orders-*`, then the same
-    /// three of all. A: answered, L: login needed, R: refused, H: not there for him,
-    /// P: another service's, who has to know who asks, and a certificate cannot be passed on.
+    /// One letter per caller: anonymous, then viewer, operator and admin of `orders-*`, then the same roles for all
+    /// clusters. A: allowed, L: login required, R: rejected, H: hidden (404), P: proxied, which requires a token
+    /// because a certificate cannot be forwarded.
     private static final List<String> ROWS = List.of(
             "GET /q/health/ready AAAAAAA",
             "GET /login AAAAAAA",
@@ -54,14 +54,14 @@ record AccessMatrix(URI home) {
             "CLEAN orders-eu LRRARRA",
             "CLEAN billing LRHHRRA");
 
-    /// `token` is empty for who shows a certificate, or nothing.
+    /// `token` is empty for an anonymous caller or one with a client certificate.
     record Asker(HttpClient client, Optional<String> token) {}
 
     interface Login {
         Asker of(String name, String role, String clusters) throws Exception;
     }
 
-    /// Each is called `ROLE-of-orders` or `ROLE-of-all`.
+    /// Callers are named `ROLE-of-orders` or `ROLE-of-all`.
     void holdsFor(HttpClient stranger, Login login) throws Exception {
         List<Asker> askers = new ArrayList<>(List.of(new Asker(stranger, Optional.empty())));
         for (String clusters : List.of("orders-*", "*")) {
@@ -72,14 +72,14 @@ record AccessMatrix(URI home) {
         holdsFor(askers);
     }
 
-    /// In the order of the columns.
+    /// Takes the callers in column order.
     void holdsFor(List<Asker> askers) {
         char passedOn = askers.getLast().token().isPresent() ? 'A' : 'R';
         assertThat(ROWS).allSatisfy(row -> {
             String[] words = row.split(" ", -1);
             StringBuilder letters = new StringBuilder();
             for (int each = 0; each < askers.size(); each++) {
-                // a stream that is answered does not end
+                // Skip permitted streams, because they never end.
                 letters.append(words[2].charAt(each) == '-' ? '-' : answer(askers.get(each), words[0], words[1]));
             }
             assertThat(letters.toString()).as(row).isEqualTo(words[2].replace('P', passedOn));
@@ -111,7 +111,7 @@ record AccessMatrix(URI home) {
                                 .formatted(cluster, dryRun)));
     }
 
-    /// Makes the two clusters, and waits until an administrator of all finds them.
+    /// Creates the two clusters and waits until a fleet-wide administrator can see them.
     void fill(Asker admin) {
         PostgresServer history = RealBusAndHistory.history();
         if (!history.isRunning()) {

@@ -38,7 +38,7 @@ import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/// The whole service with login and TLS: who gets what, by certificate, by token and in a browser.
+/// Tests authorization with TLS enabled, using certificates, tokens and a browser.
 @QuarkusTest
 @QuarkusTestResource(RealBusAndHistory.class)
 @QuarkusTestResource(value = SecuredMonitor.class, restrictToAnnotatedClass = true)
@@ -55,7 +55,7 @@ class AccessMatrixTest {
     void fill() {
         HttpClient admin = client(SecuredMonitor.person("root", "admin", "*"));
         new AccessMatrix(home).fill(new AccessMatrix.Asker(admin, Optional.empty()));
-        // refusals are events, too, and there are many here
+        // These tests cause many access_denied events, so filter by type.
         await().atMost(PATIENCE)
                 .untilAsserted(() -> assertThat(get(admin, "/api/v1/events?event=server_up&limit=500")
                                 .body())
@@ -83,7 +83,7 @@ class AccessMatrixTest {
         try {
             return who.send(request.timeout(Duration.ofSeconds(20)).build(), HttpResponse.BodyHandlers.ofString());
         } catch (IOException e) {
-            throw new AssertionError("no answer", e);
+            throw new AssertionError("Request failed", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new AssertionError("interrupted", e);
@@ -91,7 +91,7 @@ class AccessMatrixTest {
     }
 
     @Test
-    void aTokenIsWorthWhatItsRoleIsAndNothingElse() throws Exception {
+    void tokenGrantsExactlyItsRole() throws Exception {
         HttpClient nobody = client(SecuredMonitor.nobody());
         new AccessMatrix(home)
                 .holdsFor(
@@ -101,7 +101,7 @@ class AccessMatrixTest {
     }
 
     @Test
-    void everybodyGetsWhatHisRoleIsWorthAndNothingElse() throws Exception {
+    void certificateGrantsExactlyItsRole() throws Exception {
         new AccessMatrix(home)
                 .holdsFor(
                         client(SecuredMonitor.nobody()),
@@ -121,7 +121,7 @@ class AccessMatrixTest {
     }
 
     @Test
-    void aRoleByLabelGoesByWhatWasSetByCommandAndEndsWithIt() throws Exception {
+    void labelScopedRoleFollowsOnlyLabelsSetByCommand() throws Exception {
         HttpClient lena = client(SecuredMonitor.person("lena", "viewer", "team=stock&tier=1"));
         Map<String, String> labels = Map.of("team", "stock", "tier", "1");
         ClusterView plain = Views.steady("stock", 1, 2);
@@ -156,7 +156,7 @@ class AccessMatrixTest {
                 view.policy().with(StandingOrders.NONE.label(labels)));
     }
 
-    /// As an agent.conf has them.
+    /// Applies labels as if they were set in agent.conf.
     private static ClusterView ofItsNodes(ClusterView view, Map<String, String> labels) {
         List<ClusterView.Member> members = view.members().stream()
                 .map(member -> new ClusterView.Member(
@@ -194,9 +194,9 @@ class AccessMatrixTest {
                 .contains("admin-of-orders (tidy) deleted");
     }
 
-    /// What another service does, that one tells.
+    /// The service that executes a request also audits it.
     @Test
-    void whatIsPassedOnIsToldByWhoeverDoesIt() throws Exception {
+    void doesNotAuditForwardedRequests() throws Exception {
         HttpClient admin = client(SecuredMonitor.nobody());
         String login = "Bearer " + SecuredMonitor.token("root", "admin", "*");
         for (String path : List.of("/api/v1/silences", "/api/v1/session/link")) {
@@ -217,23 +217,23 @@ class AccessMatrixTest {
     }
 
     @Test
-    void aCertificateIsExchangedWhereItCanBeShown() throws Exception {
+    void redirectsCertificateExchangeToTokenIssuer() throws Exception {
         HttpClient dora = client(SecuredMonitor.person("dora", "operator", "orders-*"));
 
         assertThat(get(dora, "/api/v1/clusters/orders-eu/view").body())
-                .contains("a certificate cannot be passed on: open /login/certificate");
+                .contains("a client certificate cannot be forwarded: open /login/certificate");
         assertThat(get(dora, "/login/certificate").headers().firstValue("Location"))
                 .hasValue(SecuredMonitor.ISSUER + "/api/v1/credentials/token?page=https%3A%2F%2F" + home.getHost()
                         + "%3A" + home.getPort());
         assertThat(get(dora, "/").body()).contains("data-testid=\"exchange\"");
         assertThat(get(dora, "/api/v1/clusters", "Cookie", "pgbaton_session=of-yesterday")
                         .statusCode())
-                .as("a session that is over")
+                .as("an expired session")
                 .isEqualTo(200);
     }
 
     @Test
-    void strangersLearnNoMoreThanAStatusAndHowToLogIn() throws Exception {
+    void anonymousClientsSeeOnlyHealthStatusAndLogin() throws Exception {
         HttpClient nobody = client(SecuredMonitor.nobody());
 
         assertThat(get(nobody, "/q/health/ready").body()).isEqualTo("{\"status\":\"UP\"}");
@@ -258,7 +258,7 @@ class AccessMatrixTest {
     }
 
     @Test
-    void anOpenStreamEndsSoonAfterItsReaderWasRevoked() throws Exception {
+    void closesStreamAfterCertificateIsRevoked() throws Exception {
         HttpClient eve = client(SecuredMonitor.person("eve", "viewer", "*"));
         HttpResponse<Stream<String>> stream = eve.send(
                 HttpRequest.newBuilder(home.resolve("/api/v1/stream")).build(), HttpResponse.BodyHandlers.ofLines());
@@ -268,11 +268,11 @@ class AccessMatrixTest {
 
         SecuredMonitor.revoke("eve");
 
-        await("else it lasts an hour").atMost(PATIENCE).until(end::isDone);
+        await("the stream closes before its one-hour limit").atMost(PATIENCE).until(end::isDone);
     }
 
     @Test
-    void aTokenIsGoodForProgramsAndForAPagesCookie() throws Exception {
+    void acceptsTokenAsBearerAndAsSessionCookie() throws Exception {
         HttpClient nobody = client(SecuredMonitor.nobody());
         String token = SecuredMonitor.token("alice", "viewer", "orders-*");
 
@@ -310,7 +310,7 @@ class AccessMatrixTest {
     }
 
     @Test
-    void aLinkOpensThePageLoggedIn() throws Exception {
+    void loginLinkOpensWebUiOnce() throws Exception {
         String path = Optional.ofNullable(System.getenv("CHROMIUM")).orElse("/usr/bin/chromium");
         try (Playwright playwright = Playwright.create(
                         new Playwright.CreateOptions().setEnv(Map.of("PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD", "1")));

@@ -47,7 +47,7 @@ class ClusterSearchTest {
     }
 
     @Test
-    void whatNeedsALookComesFirst() {
+    void sortsWorstClustersFirst() {
         assertThat(names(by(ClusterSearch.Order.NAME).find(FLEET.stream(), Optional.empty(), 9)))
                 .containsExactly("billing", "ledger", "orders", "search");
         assertThat(names(by(ClusterSearch.Order.LAG).find(FLEET.stream(), Optional.empty(), 9)))
@@ -57,7 +57,7 @@ class ClusterSearchTest {
     }
 
     @Test
-    void allThatIsAskedForHasToFit() {
+    void combinesAllFilters() {
         assertThat(names(new ClusterSearch(
                                 "team=mon",
                                 Map.of(),
@@ -73,7 +73,7 @@ class ClusterSearchTest {
     }
 
     @Test
-    void pagesOfEachOrderHaveAllAndNoneTwice() {
+    void paginatesEverySortOrderWithoutGapsOrDuplicates() {
         for (ClusterSearch.Order order : ClusterSearch.Order.values()) {
             ClusterSearch search = by(order);
             List<ClusterSummary> all = new ArrayList<>();
@@ -89,7 +89,7 @@ class ClusterSearchTest {
     }
 
     @Test
-    void aPageThatIsNotTheLastOneAnyMoreIsNews() {
+    void etagChangesWhenPageGainsNextLink() {
         JsonAnswer page = JsonAnswer.of(FLEET);
         Optional<String> next = Optional.of("</api/v1/clusters?after=0.search>; rel=\"next\"");
         String last = page.to(asking(null)).getHeaderString(HttpHeaders.ETAG);
@@ -103,7 +103,7 @@ class ClusterSearchTest {
                 .isEqualTo(304);
     }
 
-    /// With what the client has already.
+    /// Returns request headers with the client's cached ETag.
     private static HttpHeaders asking(@Nullable String tag) {
         return (HttpHeaders) Proxy.newProxyInstance(
                 HttpHeaders.class.getClassLoader(),
@@ -112,7 +112,7 @@ class ClusterSearchTest {
     }
 
     @Test
-    void whatIsNoCursorIsNone() {
+    void rejectsMalformedCursors() {
         assertThat(List.of("", "orders", "1.Orders", "x.orders", "99999999999999999999.orders"))
                 .allMatch(cursor -> ClusterSearch.Place.parse(cursor).isEmpty());
     }

@@ -19,17 +19,17 @@ import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.Test;
 
-/// Bytes that no library sends, to a service with login and TLS.
+/// Sends malformed and oversized requests to a service with TLS and authentication.
 @QuarkusTest
 @QuarkusTestResource(RealBusAndHistory.class)
 @QuarkusTestResource(value = SecuredMonitor.class, restrictToAnnotatedClass = true)
 class HostileClientsTest {
 
-    /// As the service's settings say.
+    /// The limit in the service's configuration.
     private static final int MOST_CONNECTIONS = 1_000;
     private static final int PATIENCE_MILLIS = 20_000;
 
-    /// Ways around the table of routes, to a page that takes a role.
+    /// Request lines that try to reach a protected route without matching its access rule.
     private static final List<String> DETOURS = List.of(
             "GET //metrics",
             "GET /metrics/",
@@ -67,7 +67,7 @@ class HostileClientsTest {
         return socket;
     }
 
-    /// All that is answered. `head` is the request without the blank line.
+    /// Returns the whole response. `head` is the request without the final blank line.
     private String ask(String head) throws Exception {
         try (SSLSocket socket = connect(SecuredMonitor.nobody())) {
             socket.getOutputStream().write((head + "\r\n\r\n").getBytes(StandardCharsets.ISO_8859_1));
@@ -76,7 +76,7 @@ class HostileClientsTest {
     }
 
     @Test
-    void noWayRoundLeadsToWhatTakesALogin() throws Exception {
+    void pathVariantsDoNotBypassAuthentication() throws Exception {
         for (String detour : DETOURS) {
             assertThat(ask(detour + " HTTP/1.1\r\nHost: localhost\r\nConnection: close"))
                     .as(detour)
@@ -94,7 +94,7 @@ class HostileClientsTest {
     }
 
     @Test
-    void whatIsTooMuchIsRefused() throws Exception {
+    void rejectsOversizedRequestsAndUnknownHosts() throws Exception {
         String close = " HTTP/1.1\r\nHost: localhost\r\nConnection: close";
         assertThat(ask("GET /login" + close + "\r\nX-Long: " + "x".repeat(20_000)))
                 .startsWith("HTTP/1.1 431");
@@ -110,7 +110,7 @@ class HostileClientsTest {
     }
 
     @Test
-    void nobodySpeaksTheSecondVersionOfHttp() throws Exception {
+    void doesNotOfferHttp2() throws Exception {
         try (SSLSocket socket = connect(SecuredMonitor.nobody())) {
             SSLParameters wish = socket.getSSLParameters();
             wish.setApplicationProtocols(new String[] {"h2", "http/1.1"});
@@ -122,7 +122,7 @@ class HostileClientsTest {
     }
 
     @Test
-    void aCrowdThatSaysNothingIsBounded() throws Exception {
+    void limitsIdleConnections() throws Exception {
         List<Socket> crowd = new ArrayList<>();
         try {
             for (int client = 0; client <= MOST_CONNECTIONS; client++) {

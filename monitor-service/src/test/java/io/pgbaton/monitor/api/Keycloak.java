@@ -18,14 +18,14 @@ import java.util.stream.Stream;
 import org.awaitility.core.ConditionTimeoutException;
 import org.jspecify.annotations.Nullable;
 
-/// A real provider of logins, with alice, who is a dba, and bob, who is not. The build unpacks it for the long
-/// tests.
-public @SuppressWarnings("InlineFormatString") // a page of JSON reads better by itself
+/// A real OIDC provider with two users: alice is in the group `dba` and bob is not. The build unpacks Keycloak for
+/// the long tests.
+public @SuppressWarnings("InlineFormatString") // the JSON is easier to read inline
 final class Keycloak implements QuarkusTestResourceLifecycleManager {
 
     static final String SECRET = "a-secret-of-this-test-and-of-nothing-else";
 
-    /// Half a minute on a machine that has nothing else to do.
+    /// Startup takes about 30 s on an idle machine.
     private static final Duration PATIENCE = Duration.ofMinutes(10);
 
     private static final String REALM = "/realms/company";
@@ -101,7 +101,7 @@ final class Keycloak implements QuarkusTestResourceLifecycleManager {
                         .toAbsolutePath();
             }
         }
-        throw new IllegalStateException("there is no Keycloak in " + folder + ": -Dtest.long=none has it unpacked");
+        throw new IllegalStateException("Keycloak was not found in " + folder + ": run with -Dtest.long=none to unpack it");
     }
 
     private static boolean answers(String realm) {

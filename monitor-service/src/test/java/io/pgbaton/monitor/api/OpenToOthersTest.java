@@ -14,7 +14,7 @@ import java.net.http.HttpResponse;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/// A service that others reach without TLS and login, because its file says so, goes on saying it.
+/// A service configured to listen on the network without TLS and authentication keeps warning about it.
 @QuarkusTest
 @QuarkusTestResource(RealBusAndHistory.class)
 @QuarkusTestResource(value = OpenToOthersTest.Insecure.class, restrictToAnnotatedClass = true)
@@ -45,7 +45,7 @@ class OpenToOthersTest {
     }
 
     @Test
-    void onThePageAndToTheCommandLine() throws IOException, InterruptedException {
+    void warnsInWebUiAndResponseHeader() throws IOException, InterruptedException {
         assertThat(get("/").body()).contains("data-testid=\"warnings\"><li>" + LINE);
         assertThat(get("/api/v1/clusters").headers().allValues("Pgbaton-Warning"))
                 .singleElement()

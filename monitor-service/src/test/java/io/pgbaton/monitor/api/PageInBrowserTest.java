@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// What browsers are told, and that the pages live with it. Needs no history.
+/// Tests the browser security headers, and that the web UI works with them. Does not need the history database.
 @QuarkusTest
 @QuarkusTestResource(RealBusAndHistory.class)
 class PageInBrowserTest {
@@ -44,7 +44,7 @@ class PageInBrowserTest {
     URI home;
 
     @Test
-    void thePagesWorkUnderTheirOwnPolicy() {
+    void webUiWorksUnderItsContentSecurityPolicy() {
         try (Bus bus = new Bus(RealBusAndHistory.bus());
                 Playwright playwright = Playwright.create(
                         new Playwright.CreateOptions().setEnv(Map.of("PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD", "1")));
@@ -79,7 +79,7 @@ class PageInBrowserTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"/", "/metrics", "/q/health/live", "/assets/live.js", "/api/v1/clusters", "/nothing"})
-    void everyAnswerTellsBrowsersWhatNotToDo(String path) throws IOException {
+    void everyResponseHasSecurityHeaders(String path) throws IOException {
         assertThat(ask("GET " + path, "Host: localhost"))
                 .contains("\r\nContent-Security-Policy: default-src 'none'; script-src 'self';")
                 .contains("\r\nX-Content-Type-Options: nosniff\r\n")
@@ -89,14 +89,14 @@ class PageInBrowserTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"/", "/metrics", "/q/health/live", "/assets/live.js", "/api/v1/clusters"})
-    void aNameThatSomebodyElseOwnsIsNotServed(String path) throws IOException {
+    void rejectsUnknownHostName(String path) throws IOException {
         assertThat(ask("GET " + path, "Host: rebound.example"))
                 .startsWith("HTTP/1.1 421 ")
                 .contains("pgbaton.http.hosts");
     }
 
     @Test
-    void aPageOfAnotherSiteDeletesNothing() throws IOException {
+    void rejectsCrossSiteCleanupRequest() throws IOException {
         String cleanup = "POST /api/v1/history/cleanup";
         assertThat(ask(cleanup, "Host: localhost", "Content-Length: 0")).startsWith("HTTP/1.1 415 ");
         assertThat(ask(
@@ -109,21 +109,21 @@ class PageInBrowserTest {
     }
 
     @Test
-    void whereItListensAndHowIsSaidOnceForAllServices() {
+    void inheritsSharedHttpDefaults() {
         Config config = ConfigProvider.getConfig();
         assertThat(config.getValue("quarkus.http.host", String.class)).isEqualTo("127.0.0.1");
         assertThat(config.getValue("quarkus.http.http2", Boolean.class)).isFalse();
     }
 
     @Test
-    void aRequestHasBounds() throws IOException {
+    void limitsRequestSize() throws IOException {
         String json = "Content-Type: application/json";
         assertThat(ask("GET /", "Host: localhost", "X: " + "x".repeat(9_000))).startsWith("HTTP/1.1 431 ");
         assertThat(ask("POST /api/v1/history/cleanup", "Host: localhost", json, "Content-Length: 100000"))
                 .startsWith("HTTP/1.1 413 ");
     }
 
-    /// Byte for byte: no client of the JDK lets one say who is asked for.
+    /// Uses a socket, because the JDK's HTTP clients do not allow setting the Host header.
     private String ask(String what, String... headers) throws IOException {
         String request = what + " HTTP/1.1\r\nConnection: close\r\n" + String.join("\r\n", headers) + "\r\n\r\n";
         try (Socket socket = new Socket(home.getHost(), home.getPort())) {

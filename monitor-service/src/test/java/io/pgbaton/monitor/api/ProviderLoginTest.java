@@ -26,7 +26,7 @@ import java.util.Optional;
 import org.eclipse.microprofile.config.ConfigProvider;
 import org.junit.jupiter.api.Test;
 
-/// People whom a real Keycloak knows: in a browser by a code, in programs by a token.
+/// Tests login with a real Keycloak: the authorization code flow in a browser, and bearer tokens.
 @QuarkusTest
 @QuarkusTestResource(RealBusAndHistory.class)
 @QuarkusTestResource(value = Keycloak.class, restrictToAnnotatedClass = true)
@@ -76,7 +76,7 @@ class ProviderLoginTest {
     }
 
     @Test
-    void aGroupIsWorthWhatTheSettingsSay() throws Exception {
+    void mapsGroupToConfiguredRole() throws Exception {
         fill();
         String alice = tokenOf("alice");
 
@@ -91,7 +91,7 @@ class ProviderLoginTest {
     }
 
     @Test
-    void thePageLeadsThereAndBack() throws Exception {
+    void browserLogsInThroughProvider() throws Exception {
         fill();
         String path = Optional.ofNullable(System.getenv("CHROMIUM")).orElse("/usr/bin/chromium");
         try (Playwright playwright = Playwright.create(
@@ -116,7 +116,7 @@ class ProviderLoginTest {
             page.locator("[data-testid=cluster-orders-eu]").waitFor();
             assertThat(page.locator("[data-testid=cluster-billing]").count()).isZero();
 
-            // other services are asked with the provider's own token, which counts by itself
+            // Forwarded requests carry the provider's token, which is valid on its own.
             String passedOn = page.request()
                     .get(home.resolve("/api/v1/clusters/orders-eu/view").toString())
                     .text();

@@ -17,7 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/// What the tokens of a provider of logins are worth, and for how long.
+/// Tests the permissions and expiry of OIDC tokens.
 @QuarkusTest
 @QuarkusTestResource(RealBusAndHistory.class)
 @QuarkusTestResource(value = StandInProvider.class, restrictToAnnotatedClass = true)
@@ -36,7 +36,7 @@ class ProviderTokensTest {
     }
 
     @Test
-    void aGroupIsWorthWhatItsRoleIsAndNothingElse() throws Exception {
+    void groupGrantsExactlyItsRole() throws Exception {
         AccessMatrix matrix = new AccessMatrix(home);
         matrix.fill(member("admin-of-all"));
 
@@ -44,7 +44,7 @@ class ProviderTokensTest {
     }
 
     @Test
-    void anOpenStreamEndsWithItsToken() throws Exception {
+    void closesStreamWhenTokenExpires() throws Exception {
         String token = StandInProvider.token("viewer-of-all", Duration.ofSeconds(8));
         HttpResponse<Stream<String>> stream = client.send(
                 HttpRequest.newBuilder(home.resolve("/api/v1/stream"))
@@ -55,6 +55,6 @@ class ProviderTokensTest {
         CompletableFuture<Void> end =
                 CompletableFuture.runAsync(() -> stream.body().forEach(_ -> {}));
 
-        await("else it lasts an hour").atMost(PATIENCE).until(end::isDone);
+        await("the stream closes before its one-hour limit").atMost(PATIENCE).until(end::isDone);
     }
 }

@@ -14,7 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Map;
 
-/// A broker that runs, and a history database that does not run yet: the service must start without it.
+/// Provides a running broker and a stopped history database, because the service must start without the database.
 public final class RealBusAndHistory implements QuarkusTestResourceLifecycleManager {
 
     private static final String FOLDER = "pgbaton.test.history.folder";
@@ -44,7 +44,7 @@ public final class RealBusAndHistory implements QuarkusTestResourceLifecycleMana
                 "0");
     }
 
-    /// Says what it was asked, and by whom, in place of a failover service.
+    /// Starts a substitute for the failover service that echoes each request and its Authorization header.
     private static String otherService() {
         try {
             HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
@@ -68,7 +68,7 @@ public final class RealBusAndHistory implements QuarkusTestResourceLifecycleMana
         }
     }
 
-    /// The same server, seen from the test: the framework may load this class twice.
+    /// Finds the server through system properties, because Quarkus may load this class twice.
     static PostgresServer history() {
         return PostgresServer.in(Path.of(System.getProperty(FOLDER)), Integer.getInteger(PORT));
     }

@@ -45,7 +45,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
-/// The whole service on a real broker. The history's database runs only from the end of the first test on.
+/// Tests the whole service with a real broker. The history database starts at the end of the first test.
 @QuarkusTest
 @QuarkusTestResource(RealBusAndHistory.class)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -74,7 +74,7 @@ class RunningMonitorTest {
         bus.close();
     }
 
-    /// The exporter ends its labels with a comma, which the format allows.
+    /// Removes the trailing comma that the exporter writes after the last label.
     private String metrics() {
         return get("/metrics").body().replace(",}", "}");
     }
@@ -120,13 +120,13 @@ class RunningMonitorTest {
 
     @Test
     @Order(1)
-    void startsAndShowsTheFleetWithoutItsDatabaseAndCatchesUpWhenItComes() {
+    void startsWithoutHistoryDatabaseAndCatchesUp() {
         steady("early");
         bus.say(Views.event("early", "early-1", EventKind.FAILOVER_PROMOTE, "n2 was chosen", Instant.now()));
         awaitHealth("early", "OK");
 
         assertThat(get("/q/health/ready").statusCode()).isEqualTo(200);
-        // the fleet may be as it was a moment ago
+        // The fleet summary is refreshed periodically.
         await().atMost(PATIENCE)
                 .untilAsserted(() -> assertThat(get("/api/v1/fleet").body()).contains("\"cluster\":\"early\""));
         assertThat(get("/clusters/early").body()).contains("data-testid=\"node-early-2\"");
@@ -135,13 +135,13 @@ class RunningMonitorTest {
                         .satisfies(answer -> assertThat(answer.body()).contains("early-1"))
                         .satisfies(answer -> assertThat(
                                         answer.headers().firstValue("Warning").orElse(""))
-                                .contains("the history database does not answer")));
+                                .contains("the history database is unavailable")));
         assertThat(get("/api/v1/history?cluster=early").statusCode()).isEqualTo(503);
-        // nothing is open, and nobody looks: that is not the same as nothing being wrong
+        // An empty list must not suggest that all is healthy while findings are not evaluated.
         await().atMost(PATIENCE)
                 .untilAsserted(() -> assertThat(
                                 get("/api/v1/findings").headers().firstValue("Warning"))
-                        .hasValueSatisfying(why -> assertThat(why).contains("nobody has looked for findings since")));
+                        .hasValueSatisfying(why -> assertThat(why).contains("findings have not been evaluated since")));
 
         RealBusAndHistory.history().start();
 
@@ -158,7 +158,7 @@ class RunningMonitorTest {
 
     @Test
     @Order(2)
-    void nothingIsMissingOrDoubleAfterTheDatabaseWasDown() {
+    void storesEveryEventOnceAfterDatabaseOutage() {
         PostgresServer history = RealBusAndHistory.history();
         steady("outage");
         tell("outage", 0, 50);
@@ -195,7 +195,7 @@ class RunningMonitorTest {
 
     @Test
     @Order(3)
-    void malformedAndUnknownRecordsAreCountedAndTheReaderGoesOn() {
+    void countsAndSkipsMalformedAndUnknownRecords() {
         bus.send(Topic.HEARTBEATS, "broken", "no JSON".getBytes(StandardCharsets.UTF_8));
         bus.send(Topic.HEARTBEATS, "broken", "{\"type\":\"heartbeat\"}".getBytes(StandardCharsets.UTF_8));
         bus.send(Topic.HEARTBEATS, "broken", "{\"type\":\"from-tomorrow\"}".getBytes(StandardCharsets.UTF_8));
@@ -204,7 +204,7 @@ class RunningMonitorTest {
         steady("after-broken");
         awaitHealth("after-broken", "OK");
 
-        // a cluster's gauges appear within a second of its first word
+        // A cluster's gauges appear within a second of its first record.
         await().atMost(PATIENCE)
                 .untilAsserted(() -> assertThat(metrics())
                         .containsPattern("pgbaton_records_total\\{[^}]*result=\"malformed\"[^}]*heartbeats\"[^}]*\\} 2")
@@ -220,7 +220,7 @@ class RunningMonitorTest {
 
     @Test
     @Order(4)
-    void errorsAreOneLineThatSaysWhatWouldBeRight() {
+    void returnsSingleLineErrorMessages() {
         steady("known");
         awaitHealth("known", "OK");
 
@@ -250,7 +250,7 @@ class RunningMonitorTest {
 
     @Test
     @Order(5)
-    void theStreamBeginsWithTheStatusAndTellsWhatHappens() throws Exception {
+    void streamSendsStatusThenEvents() throws Exception {
         steady("streamed");
         awaitHealth("streamed", "OK");
         List<String> lines = new CopyOnWriteArrayList<>();
@@ -288,7 +288,7 @@ class RunningMonitorTest {
 
     @Test
     @Order(6)
-    void whatNodesCallThemselvesIsEscaped() {
+    void escapesNodeNames() {
         steady("hostile");
         ClusterView view = Views.steady("hostile", 1, 2);
         ClusterView.Member second = new ClusterView.Member(
@@ -309,7 +309,7 @@ class RunningMonitorTest {
 
     @Test
     @Order(6)
-    void anEventThatCannotBeShownHidesNoOther() {
+    void invalidEventDoesNotHideOthers() {
         Instant now = Instant.now();
         String event = new String(
                 JsonCodec.write(Views.event("forged", "odd-1", EventKind.SERVER_UP, "it is up", now)),
@@ -334,7 +334,7 @@ class RunningMonitorTest {
 
     @Test
     @Order(8)
-    void partitionsThatAreAddedMeanwhileSilenceNoCluster() {
+    void consumesPartitionsAddedAtRuntime() {
         KafkaTopics.moveByAddingPartitions(RealBusAndHistory.bus(), "moved");
         steady("moved");
         bus.say(Views.event("moved", "moved-1", EventKind.SERVER_UP, "it is up", Instant.now()));
@@ -347,7 +347,7 @@ class RunningMonitorTest {
 
     @Test
     @Order(7)
-    void clustersAreFoundByTheirLabels() {
+    void filtersClustersByLabel() {
         steady("unlabelled");
         awaitHealth("unlabelled", "OK");
         bus.say(Views.labelled(Views.steady("labelled", 1, 2), Map.of("team", "payments", "tier", "1")));
@@ -368,7 +368,7 @@ class RunningMonitorTest {
 
     @Test
     @Order(8)
-    void everyFileOfThePagesComesFromTheServiceItself() {
+    void servesAllWebAssetsLocally() {
         steady("files");
         awaitHealth("files", "OK");
         List<String> files = Pattern.compile("(?:src|href)=\"([^\"#]+)")
@@ -386,7 +386,7 @@ class RunningMonitorTest {
 
     @Test
     @Order(7)
-    void whatLastsIsShownCountedAndToldAsAnEvent() {
+    void exposesPersistentFindingInApiMetricsAndEvents() {
         bus.say(Views.steady("torn", 1, 2));
         await().atMost(PATIENCE).untilAsserted(() -> {
             sequence++;
@@ -407,7 +407,7 @@ class RunningMonitorTest {
     }
 
     @Test
-    void theDatabaseOfANewerVersionIsUsedAsItIs() throws SQLException {
+    void acceptsDatabaseSchemaOfNewerVersion() throws SQLException {
         Flyway flyway = CDI.current().select(Flyway.class).get();
         flyway.migrate();
         Configuration settings = flyway.getConfiguration();

@@ -32,8 +32,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/// What Prometheus and the dashboard that is shipped make of a running monitor, of whose clusters one has two
-/// primaries.
+/// Tests Prometheus and the shipped dashboard against a running monitor. One of the clusters has two primaries.
 @QuarkusTest
 @QuarkusTestResource(RealBusAndHistory.class)
 class ScrapedMonitorTest {
@@ -89,16 +88,16 @@ class ScrapedMonitorTest {
     }
 
     @Test
-    void aScraperFindsNothingWrongAndTheDocumentationHasThem() throws IOException, InterruptedException {
+    void metricsPassLintAndAreDocumented() throws IOException, InterruptedException {
         String metrics = metrics();
 
         assertThat(Promtool.problems(metrics)).isEmpty();
         assertThat(MetricsPage.difference("monitor", metrics)).isEmpty();
     }
 
-    /// Each of its queries is one, asks for what there is, and finds it where the monitor tells of it.
+    /// Every query must be valid, use documented metrics, and return data if the monitor exports those metrics.
     @Test
-    void theDashboardShowsTheMonitor() throws IOException, InterruptedException {
+    void dashboardQueriesReturnData() throws IOException, InterruptedException {
         assumeThat(Promtool.isInstalled("prometheus"))
                 .as("prometheus is installed (package prometheus)")
                 .isTrue();
@@ -125,7 +124,7 @@ class ScrapedMonitorTest {
         }
     }
 
-    /// Grafana's variables, as it replaces them.
+    /// Substitutes Grafana's variables.
     private static String filledIn(String query) {
         return query.replace("$cluster", ".*").replace("$__rate_interval", "1m").replace("$__range", "1h");
     }

@@ -28,10 +28,10 @@ import org.jose4j.jws.AlgorithmIdentifiers;
 import org.jose4j.jws.JsonWebSignature;
 import org.jose4j.lang.JoseException;
 
-/// Gives the service credentials of a new fleet, and callers theirs. The bus stays as it is.
+/// Creates a CA and issues credentials to the service and its callers. Kafka stays unauthenticated.
 public final class SecuredMonitor implements QuarkusTestResourceLifecycleManager {
 
-    /// Where nobody listens.
+    /// An address on which nothing listens.
     static final String ISSUER = "https://localhost:1";
 
     private static final String FOLDER = "pgbaton.test.authority";
@@ -51,7 +51,7 @@ public final class SecuredMonitor implements QuarkusTestResourceLifecycleManager
             throw new UncheckedIOException(e);
         }
         return Map.of(
-                // the one that says what it was asked
+                // Use the echo service for the notifier too.
                 "pgbaton.notifier.url",
                 "${pgbaton.failover.url}",
                 "pgbaton.security.credentials",
@@ -76,14 +76,14 @@ public final class SecuredMonitor implements QuarkusTestResourceLifecycleManager
         return Authority.open(authorityIn(folder()), InstantSource.system());
     }
 
-    /// TLS of somebody with a certificate.
+    /// Returns a TLS context with a user's client certificate.
     static SSLContext person(String name, String role, String clusters) {
         CredentialsFolder his = new NewCredentials(authority(), LIFE)
                 .write(new Identity.Person("test", name, role, clusters), List.of(), folder().resolve(name));
         return new LiveCredentials(his).context();
     }
 
-    /// Has the service know at once that the certificate of `name` counts no more.
+    /// Revokes the certificate of `name` and installs the new CRL in the service.
     static void revoke(String name) throws IOException {
         CredentialsFolder his = new CredentialsFolder(folder().resolve(name));
         authority()
@@ -94,7 +94,7 @@ public final class SecuredMonitor implements QuarkusTestResourceLifecycleManager
                 Files.readString(authorityIn(folder()).revoked()));
     }
 
-    /// TLS of somebody who shows none.
+    /// Returns a TLS context without a client certificate.
     static SSLContext nobody() throws GeneralSecurityException {
         TrustedAuthorities fleets = new TrustedAuthorities(
                 PemFile.certificates(authorityIn(folder()).certificates()), List.of());

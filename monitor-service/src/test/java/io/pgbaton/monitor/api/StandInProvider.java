@@ -8,7 +8,7 @@ import java.util.Map;
 import org.eclipse.microprofile.config.ConfigProvider;
 import org.jspecify.annotations.Nullable;
 
-/// Has the service believe a [LoginProvider]. [Keycloak] is a real one, and takes minutes.
+/// Configures the service to trust a [LoginProvider], which starts much faster than [Keycloak].
 public final class StandInProvider implements QuarkusTestResourceLifecycleManager {
 
     private @Nullable LoginProvider provider;
@@ -19,7 +19,7 @@ public final class StandInProvider implements QuarkusTestResourceLifecycleManage
         return provider.settings();
     }
 
-    /// Of somebody who is called as his group is.
+    /// Returns a token for a user who has the same name as the group.
     static String token(String group, Duration life) throws IOException {
         return LoginProvider.token(
                 ConfigProvider.getConfig().getValue(LoginProvider.ADDRESS, String.class), group, life);

@@ -20,7 +20,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/// The command of docs/subscribe.md that listens to the monitor, as it stands there.
+/// Runs the stream example from docs/monitoring/consuming-events.md verbatim.
 @QuarkusTest
 @QuarkusTestResource(RealBusAndHistory.class)
 class StreamGuideTest {
@@ -33,7 +33,7 @@ class StreamGuideTest {
     URI home;
 
     @Test
-    void itShowsTheStateOfACluster() throws IOException {
+    void examplePrintsClusterStatus() throws IOException {
         Matcher guide = COMMAND.matcher(Files.readString(Path.of("..", "docs", "subscribe.md")));
         assertThat(guide.find()).isTrue();
         List<String> command = List.of(

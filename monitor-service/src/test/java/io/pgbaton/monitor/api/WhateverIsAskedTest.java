@@ -24,9 +24,8 @@ import java.util.Set;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/// Every route that the description has, asked for what nobody asks by mistake. Whatever it is, it is the asker's
-/// fault, and he is told so in a problem document. Its name has it run after [RunningMonitorTest], which begins
-/// without a history.
+/// Sends invalid input to every route in the OpenAPI description. Each error must be a client error with a problem
+/// document. The class name sorts after [RunningMonitorTest], which must start without the history database.
 @QuarkusTest
 @QuarkusTestResource(RealBusAndHistory.class)
 class WhateverIsAskedTest {
@@ -46,9 +45,9 @@ class WhateverIsAskedTest {
     private static final List<String> BODIES =
             List.of("", "null", "7", "[]", "{", "{}", "{\"cluster\":7}", "\"\\u0000\"", "[".repeat(5_000));
     private static final Set<String> METHODS = Set.of("get", "post", "put", "delete", "patch");
-    /// Without an end.
+    /// This route's response never ends.
     private static final String STREAM = "/api/v1/stream";
-    /// Another service that is not there.
+    /// The statuses for a proxied service that is unavailable.
     private static final Set<Integer> ELSEWHERE = Set.of(502, 503);
 
     @TestHTTPResource("/")
@@ -115,7 +114,7 @@ class WhateverIsAskedTest {
     }
 
     @Test
-    void noParameterIsTheServicesFault() throws IOException, InterruptedException {
+    void invalidParametersCauseNoServerError() throws IOException, InterruptedException {
         for (Map.Entry<String, JsonNode> route : routes()) {
             for (String value : VALUES) {
                 if (route.getKey().contains("{")) {
@@ -137,7 +136,7 @@ class WhateverIsAskedTest {
     }
 
     @Test
-    void noBodyAndNoMethodIsTheServicesFault() throws IOException, InterruptedException {
+    void invalidBodiesAndMethodsCauseNoServerError() throws IOException, InterruptedException {
         for (Map.Entry<String, JsonNode> route : routes()) {
             String path = filled(route.getKey(), "nowhere");
             for (String method : METHODS) {

@@ -41,8 +41,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/// The API as programs use it: pages, tags, streams that go on, wrong questions, its description and its
-/// documentation.
+/// Tests the REST API as clients use it: pagination, ETags, stream resumption, invalid requests, the OpenAPI
+/// description and the documented examples.
 @QuarkusTest
 @QuarkusTestResource(RealBusAndHistory.class)
 class WholeApiTest {
@@ -92,7 +92,7 @@ class WholeApiTest {
         try {
             return client.send(request.build(), body);
         } catch (IOException e) {
-            throw new AssertionError("no answer", e);
+            throw new AssertionError("Request failed", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new AssertionError("interrupted", e);
@@ -115,7 +115,7 @@ class WholeApiTest {
         bus.flush();
     }
 
-    /// All of a list, page by page.
+    /// Follows the Link headers and returns `field` of every item.
     private List<String> follow(String path, String field) {
         List<String> found = new ArrayList<>();
         Optional<String> next = Optional.of(path);
@@ -134,14 +134,14 @@ class WholeApiTest {
     }
 
     @Test
-    void aListIsWholePageByPageAndIsSentOnceOnly() throws IOException {
+    void paginatesCachesAndCompressesLists() throws IOException {
         List<String> names =
                 IntStream.range(10, 24).mapToObj(number -> "page-" + number).toList();
         names.forEach(this::steady);
         await().atMost(PATIENCE)
                 .untilAsserted(() -> assertThat(follow("/api/v1/clusters?q=page-&limit=5", "cluster"))
                         .isEqualTo(names));
-        // a cluster whose score changes from one page to the next may be on both
+        // A cluster whose score changes between requests may appear on two pages.
         await().atMost(PATIENCE)
                 .untilAsserted(() -> assertThat(
                                 follow("/api/v1/clusters?q=page-&limit=3&sort=score&label=team=payments", "cluster"))
@@ -164,7 +164,7 @@ class WholeApiTest {
     }
 
     @Test
-    void eachEventIsOnOnePageAlsoThoseOfOneMoment() {
+    void paginatesEventsWithEqualTimestamps() {
         steady("paged");
         List<String> ids =
                 IntStream.range(0, 40).mapToObj(number -> "paged-" + number).toList();
@@ -181,7 +181,27 @@ class WholeApiTest {
     }
 
     @Test
-    void aStreamGoesOnWhereItWasLeft() throws InterruptedException {
+    void omitsAuditEventsOnlyOnRequest() {
+        steady("audited");
+        tell("audited", "audited-down", EventKind.SERVER_DOWN);
+        // More audit events than the cluster's list of recent events holds.
+        IntStream.range(0, 80).forEach(number -> tell("audited", "audited-" + number, EventKind.ACCESS_GRANTED));
+        String events = "/api/v1/events?cluster=audited&limit=100";
+        String stored = "SELECT count(*) FROM repmgr.events WHERE cluster = 'audited' AND event = 'access_granted'";
+        await().atMost(PATIENCE)
+                .ignoreExceptions()
+                .until(() -> RealBusAndHistory.history().query(stored).equals("80"));
+        await().atMost(PATIENCE).until(() -> get(events).statusCode() == 200);
+
+        assertThat(follow(events, "id")).contains("audited-down", "audited-0", "audited-79");
+        assertThat(follow(events + "&audit=true", "id")).contains("audited-down", "audited-0", "audited-79");
+        assertThat(follow(events + "&audit=false", "id"))
+                .filteredOn(id -> id.startsWith("audited-"))
+                .containsExactly("audited-down");
+    }
+
+    @Test
+    void resumesStreamFromLastEventId() throws InterruptedException {
         steady("resumed");
         await().atMost(PATIENCE).until(() -> get("/api/v1/clusters/resumed").statusCode() == 200);
         List<String> first = new CopyOnWriteArrayList<>();
@@ -249,7 +269,7 @@ class WholeApiTest {
     }
 
     @Test
-    void aWrongQuestionIsAnsweredWithWhatWouldBeRight() {
+    void returnsProblemDocumentForInvalidRequest() {
         steady("asked");
         await().atMost(PATIENCE).until(() -> get("/api/v1/clusters/asked").statusCode() == 200);
         assertThat(List.of(
@@ -260,6 +280,7 @@ class WholeApiTest {
                         "400 /api/v1/clusters?label=payments",
                         "400 /api/v1/fleet?since=-1",
                         "400 /api/v1/events?before=x",
+                        "400 /api/v1/events?audit=maybe",
                         "400 /api/v1/events?severity=red",
                         "400 /api/v1/events?from=2026-01-02T00:00:00Z&to=2026-01-01T00:00:00Z",
                         "400 /api/v1/clusters/asked/series?from=%2B1000000000-01-01T00:00:00Z",
@@ -292,7 +313,7 @@ class WholeApiTest {
     }
 
     @Test
-    void whatCannotBeReadIsNobodysFaultHere() throws IOException {
+    void rejectsMalformedHttpWithClientError() throws IOException {
         assertThat(raw("GET /api/v1/clusters?q=%zz HTTP/1.1\r\nHost: localhost\r\n\r\n"))
                 .matches("HTTP/1\\.[01] [24]\\d\\d");
         assertThat(raw("GET /api/v1/clusters/%zz HTTP/1.1\r\nHost: localhost\r\n\r\n"))
@@ -303,14 +324,14 @@ class WholeApiTest {
                 .endsWith(" 414");
     }
 
-    /// Version and status of the answer.
+    /// Returns the HTTP version and status of the response.
     private String raw(String request) throws IOException {
         try (Socket socket = new Socket(home.getHost(), home.getPort())) {
             socket.setSoTimeout(20_000);
             try {
                 socket.getOutputStream().write(request.getBytes(StandardCharsets.ISO_8859_1));
             } catch (SocketException _) {
-                // it has heard enough
+                // The server closes the connection before it has read an oversized request.
             }
             byte[] begin = socket.getInputStream().readNBytes(12);
             return new String(begin, StandardCharsets.ISO_8859_1);
@@ -318,7 +339,7 @@ class WholeApiTest {
     }
 
     @Test
-    void theOtherServicesAreAskedForWhatIsTheirs() {
+    void forwardsRequestsToOtherServices() {
         assertThat(get("/api/v1/clusters/orders/what-if?node=1").body())
                 .isEqualTo("GET /api/v1/clusters/orders/what-if?node=1 null ");
         assertThat(ask(
@@ -335,7 +356,7 @@ class WholeApiTest {
     }
 
     @Test
-    void aLinterAcceptsTheDescription() throws IOException, InterruptedException {
+    void openApiDescriptionPassesLinter() throws IOException, InterruptedException {
         String description = get("/q/openapi?format=json").body();
 
         assertThat(ApiLinter.lint(description))
@@ -344,9 +365,9 @@ class WholeApiTest {
         assertThat(description).contains("\"openapi\" : \"3.1", "acknowledgeIncident", "getReadiness");
     }
 
-    /// Each example is asked, and what the page shows of the answer has to be in it.
+    /// Sends each documented request and checks that the response has the documented fields.
     @Test
-    void theDocumentationSaysWhatIsAnswered() throws IOException {
+    void documentedExamplesMatchResponses() throws IOException {
         steady("orders");
         bus.say(Views.event("orders", "orders-1", EventKind.FAILOVER_PROMOTE, "n2 was chosen", Instant.now()));
         bus.flush();

@@ -55,12 +55,12 @@ class DiagnosisTest {
     }
 
     @Test
-    void nothingIsWrongWithAHealthyCluster() {
+    void healthyClusterHasNoFindings() {
         assertFound(well, Health.OK);
     }
 
     @Test
-    void aClusterNobodyRegisteredHasNoPrimary() {
+    void unregisteredClusterHasNoPrimary() {
         Heartbeat standby = N1.standby(1, 1, 5, 5);
         Heartbeat.Standing noTerm = new Heartbeat.Standing(Term.NONE, Term.NONE, Term.NONE, 0);
         ClusterPicture heardOnly = ClusterPicture.unknown(new ClusterId("orders"))
@@ -70,20 +70,20 @@ class DiagnosisTest {
     }
 
     @Test
-    void aPrimaryWhoseCommitsWaitForANameThatNobodyHasIsAsGoodAsDown() {
+    void clusterIsDownWhileCommitsWaitForMissingStandby() {
         Readiness.Unconfirmed nobody = new Readiness.Unconfirmed("ANY 1 (\"n?\")", 1, 0, 7);
         Readiness readiness = new Readiness(null, 0, 0, new Readiness.Spare(8, 8, MB), nobody);
         NodeDescribed said = new NodeDescribed(N1.cluster(), N1.id(), N1.boot(), N1.profile(), readiness, null);
         assertFound(
                 well.with(said, NOW),
                 Health.DOWN,
-                "Nothing is committed on n1: commits wait for 1 by synchronous_standby_names = 'ANY 1 (\"n?\")', and"
-                        + " nobody is attached under such a name.");
+                "Commits on n1 are blocked: synchronous_standby_names = 'ANY 1 (\"n?\")' requires 1 standby, but"
+                        + " none is connected.");
         assertFound(well.with(said, NOW).with(N1.described(), NOW), Health.OK);
     }
 
     @Test
-    void aCrashedPrimaryTakesTheClusterDown() {
+    void crashedPrimaryTakesClusterDown() {
         assertFound(
                 well.with(N1.without(2, ServerState.CRASHED), NOW),
                 Health.DOWN,
@@ -91,7 +91,7 @@ class DiagnosisTest {
     }
 
     @Test
-    void whatAnAgentFindsWrongIsShown() {
+    void reportsProblemsDetectedByAgent() {
         NodeDescribed described = N2.described();
         NodeDescribed.Condition wrong = new NodeDescribed.Condition(
                 Reason.STATE_NOT_WRITABLE, "its agent cannot write", Map.of("sub1", 48 * MB));
@@ -109,28 +109,28 @@ class DiagnosisTest {
                         NOW),
                 Health.DEGRADED,
                 "n2: its agent cannot write.",
-                "The standby n2 keeps the replication slot sub1, which nobody uses there and which holds 48 MB of log back:"
-                        + " have its consumer connect to the primary, then run SELECT pg_drop_replication_slot('sub1') on"
-                        + " n2.");
+                "The standby n2 has the unused replication slot sub1, which retains 48 MB of WAL. Connect its consumer"
+                        + " to the primary, then run SELECT pg_drop_replication_slot('sub1') on n2.");
         assertFound(well.with(described, NOW), Health.OK);
     }
 
     @Test
-    void aServerOfAnotherClusterIsNoSecondPrimary() {
+    void serverOfAnotherClusterIsNotSecondPrimary() {
         ClusterPicture mixedUp = well.with(Node.of("orders", 9).primaryOf(new SystemId("7309999999999999999"), 1), NOW);
 
         assertFound(
                 mixedUp,
                 Health.DEGRADED,
-                "node 9 has a server of another cluster: its system identifier is 7309999999999999999, that of orders is"
-                        + " 7301234567890123456. Correct cluster or data_directory in its agent.conf; or, if it is to be a"
-                        + " standby here and its data may go, empty its data directory: pgbaton standby clone --node-id 9.");
+                "node 9 belongs to a different cluster: its system identifier is 7309999999999999999, but that of"
+                        + " orders is 7301234567890123456. Correct cluster or data_directory in its agent.conf. To"
+                        + " discard its data and make it a standby of this cluster, empty its data directory and run"
+                        + " pgbaton standby clone --node-id 9.");
         assertThat(mixedUp.at(NOW).writers()).containsExactly(new NodeId(1));
         assertThat(StatusReport.of(mixedUp.at(NOW)).nodes().getLast().status()).isEqualTo("! other system");
     }
 
     @Test
-    void aSilentPrimaryThatAStandbyStillHearsIsNotDead() {
+    void primaryWithoutHeartbeatsIsDegradedWhileStandbyStreams() {
         Instant later = NOW.plusSeconds(5);
         ClusterPicture heard = well.with(N2.standby(2, 1, 1, 1), later).with(N3.standby(2, 1, 1, 1), later);
 
@@ -138,32 +138,32 @@ class DiagnosisTest {
 
         assertThat(diagnosis.health()).isEqualTo(Health.DEGRADED);
         assertThat(diagnosis.sentences())
-                .contains("The agent of the primary n1 is silent, but a standby still receives from it.");
+                .contains("The agent of the primary n1 is not sending heartbeats, but a standby is still streaming from its server.");
     }
 
     @Test
-    void aSilentPrimaryNobodyHearsIsDown() {
+    void primaryWithoutHeartbeatsOrStreamingIsDown() {
         Instant later = NOW.plusSeconds(5);
         Node.Stream none = new Node.Stream(null, null, 1);
         ClusterPicture cut = well.with(N2.standby(2, none, 1, 1), later).with(N3.standby(2, none, 1, 1), later);
 
         assertThat(Diagnosis.of(cut.at(later)).health()).isEqualTo(Health.DOWN);
-        assertThat(Diagnosis.of(cut.at(later)).sentences()).contains("Nothing is heard of the primary n1.");
+        assertThat(Diagnosis.of(cut.at(later)).sentences()).contains("The primary n1 is not sending heartbeats.");
     }
 
     @Test
-    void twoPrimariesNeedAPerson() {
+    void twoPrimariesRequireOperatorAction() {
         Diagnosis diagnosis =
                 Diagnosis.of(well.with(N2.primary(2, 100 * MB), NOW).at(NOW));
 
         assertThat(diagnosis.health()).isEqualTo(Health.HALTED);
         assertThat(diagnosis.sentences())
-                .contains("n1 and n2 both accept writes: stop the one that is not the primary.")
-                .contains("n2 is registered as standby but runs as primary.");
+                .contains("n1 and n2 both accept writes. Stop the node that is not the registered primary.")
+                .contains("n2 is registered as a standby but is running as a primary.");
     }
 
     @Test
-    void aStandbyThatIsDownSilentDetachedOrAstrayDegradesTheCluster() {
+    void crashedDetachedOrDivergedStandbyDegradesCluster() {
         assertFound(well.with(N2.without(2, ServerState.CRASHED), NOW), Health.DEGRADED, "The standby n2 has crashed.");
         assertFound(
                 well.with(N2.standby(2, new Node.Stream(null, null, 1), 100 * MB, 100 * MB), NOW),
@@ -172,25 +172,25 @@ class DiagnosisTest {
         assertFound(
                 well.with(N3.standby(2, 2, 100 * MB, 100 * MB), NOW),
                 Health.DEGRADED,
-                "The standby n3 follows n2, and not n1 as it should.");
+                "The standby n3 is streaming from n2 instead of n1.");
         assertFound(
                 well.with(N2.standby(2, new Node.Stream(new NodeId(1), "streaming", 4), 100 * MB, 100 * MB), NOW),
                 Health.DEGRADED,
-                "The standby n2 is on timeline 4, the primary on 1.");
+                "The standby n2 is on timeline 4, but the primary is on timeline 1.");
     }
 
     @Test
-    void aStandbyNotHeardAnyMoreOrNeverIsSaidSo() {
+    void distinguishesStoppedHeartbeatsFromNoHeartbeats() {
         ClusterPicture neverN3 = ClusterPicture.unknown(new ClusterId("orders"))
                 .with(Views.steady("orders", 1, 3))
                 .with(N1.primary(1, 5), NOW)
                 .with(N2.standby(1, 1, 5, 5), NOW.minusSeconds(60));
 
-        assertFound(neverN3, Health.DEGRADED, "Nothing is heard of n2 any more.", "n3 has not been heard yet.");
+        assertFound(neverN3, Health.DEGRADED, "n2 has stopped sending heartbeats.", "n3 has not sent a heartbeat yet.");
     }
 
     @Test
-    void lagMattersBeyondWhatAFailoverWouldAccept() {
+    void reportsLagAboveFailoverLimit() {
         assertFound(well.with(N2.standby(2, 1, 84 * MB, 84 * MB), NOW), Health.OK);
         assertFound(
                 well.with(N2.standby(2, 1, 100 * MB, 80 * MB), NOW),
@@ -199,17 +199,17 @@ class DiagnosisTest {
     }
 
     @Test
-    void aNodeThatReportsWithoutBeingRegisteredIsNamed() {
+    void reportsUnregisteredNode() {
         Node stranger = Node.of("orders", 9);
 
         assertFound(
                 well.with(stranger.described(), NOW).with(stranger.standby(1, 1, 100 * MB, 100 * MB), NOW),
                 Health.DEGRADED,
-                "n9 reports but is not registered.");
+                "n9 is sending heartbeats but is not registered.");
     }
 
     @Test
-    void aNodeThatWasTakenOutIsToldApart() {
+    void reportsNodeUnregisteredByOperator() {
         Node former = Node.of("orders", 9);
         ClusterView before = Views.steady("orders", 1, 3);
         ClusterView without = new ClusterView(
@@ -223,12 +223,12 @@ class DiagnosisTest {
         assertFound(
                 well.with(without).with(former.described(), NOW).with(former.standby(1, 1, 100 * MB, 100 * MB), NOW),
                 Health.DEGRADED,
-                "n9 was taken out of the cluster by an operator, and its agent still runs: stop that, or let it in again,"
-                        + " pgbaton standby register --node-id 9.");
+                "n9 was unregistered by an operator, but its agent is still running. Stop the agent, or register the"
+                        + " node again with pgbaton standby register --node-id 9.");
     }
 
     @Test
-    void anElectionOutranksTheMissingPrimaryAndAHaltOutranksAll() {
+    void haltOutranksElectionWhichOutranksMissingPrimary() {
         Phase freezing = new Phase.Freezing(new Term(4), Reason.PRIMARY_RELEASED, true, null);
         Phase halted = new Phase.Halted(Reason.NO_CANDIDATE, "Start n2.");
 
@@ -238,13 +238,13 @@ class DiagnosisTest {
         assertFound(
                 with(freezing),
                 Health.FAILING_OVER,
-                "An election for term 4 is open, because the primary's server is gone and its agent gave the lease back.");
+                "An election for term 4 is in progress: PostgreSQL on the primary stopped and its agent released the lease.");
         assertFound(
-                with(halted), Health.HALTED, "The cluster needs a person, because no node may be promoted. Start n2.");
+                with(halted), Health.HALTED, "The cluster is halted: no node is eligible for promotion. Start n2.");
     }
 
     @Test
-    void theReportHasEveryNodeWithItsLease() {
+    void statusListsEveryNodeWithItsLease() {
         ClusterStatus report = StatusReport.of(well.with(N2.fenced(2, 3), NOW).at(NOW));
 
         assertThat(report.standing().phase()).isEqualTo("steady");

@@ -12,14 +12,14 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/// The list in docs/findings.md is printed from the code. `-Dpgbaton.docs.write=true` writes it anew.
+/// Checks the generated list in docs/reference/findings.md. `-Dpgbaton.docs.write=true` regenerates it.
 class FindingsPageTest {
 
     private static final String BEGIN = "<!-- findings: printed from the code -->\n\n";
     private static final String END = "\n\n<!-- end -->";
 
     @Test
-    void thePageListsTheFindingsOfTheCode() throws IOException {
+    void referenceMatchesCode() throws IOException {
         Path file = Path.of("..", "docs", "findings.md");
         String text = Files.readString(file);
         int from = text.indexOf(BEGIN) + BEGIN.length();
@@ -31,34 +31,35 @@ class FindingsPageTest {
             return;
         }
         assertThat(text.substring(from, to))
-                .as("docs/findings.md differs from the code: run this test with -Dpgbaton.docs.write=true")
+                .as("docs/reference/findings.md differs from the code: run this test with -Dpgbaton.docs.write=true")
                 .isEqualTo(expected);
     }
 
     @Test
-    void eachFindingHasANameOfItsOwn() {
+    void findingNamesAreUnique() {
         List<String> names = Diagnosis.kinds().stream().map(FindingKind::name).toList();
 
         assertThat(names).doesNotHaveDuplicates().allMatch(name -> name.matches("[a-z]+(_[a-z]+)*"));
     }
 
     private static String entry(FindingKind kind) {
-        return "### `%s`\n\n%s, %s: %s.\n\n%s"
+        return "### `%s`\n\n%s.\n\nSeverity: %s. Opens after %s%s.%s\n\n%s"
                 .formatted(
                         kind.name(),
-                        capital(kind.severity().name()),
-                        kind.limit().map(FindingsPageTest::limit).orElse("") + "after "
-                                + span(kind.patience().toSeconds()),
-                        kind.meaning() + (kind.health() == Health.OK ? "" : " (" + health(kind.health()) + ")"),
+                        capital(kind.meaning()),
+                        kind.severity().name().toLowerCase(Locale.ROOT),
+                        span(kind.patience().toSeconds()),
+                        kind.limit().map(FindingsPageTest::limit).orElse(""),
+                        kind.health() == Health.OK ? "" : health(kind.health()),
                         kind.advice());
     }
 
     private static String limit(FindingKind.Limit limit) {
-        return (limit.high() ? "above " : "below ") + limit.quantity().written(limit.standard()) + ", ";
+        return (limit.high() ? " above " : " below ") + limit.quantity().written(limit.standard());
     }
 
     private static String health(Health health) {
-        return "the cluster is " + health.name().toLowerCase(Locale.ROOT).replace('_', ' ') + " meanwhile";
+        return " Cluster health: " + health.name().toLowerCase(Locale.ROOT).replace('_', ' ') + ".";
     }
 
     private static String span(long seconds) {
@@ -66,6 +67,6 @@ class FindingsPageTest {
     }
 
     private static String capital(String word) {
-        return word.charAt(0) + word.substring(1).toLowerCase(Locale.ROOT);
+        return word.substring(0, 1).toUpperCase(Locale.ROOT) + word.substring(1);
     }
 }

@@ -22,7 +22,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/// What is not wrong yet: each cluster here has exactly one such thing.
+/// Tests findings about future risks. Each cluster has exactly one risk and is otherwise healthy.
 class LongRunTest {
 
     private static final Instant NOW = Instant.parse("2026-11-23T04:00:00Z");
@@ -58,7 +58,7 @@ class LongRunTest {
         return steady(Views.steady("orders", 1, 2));
     }
 
-    /// Leaves out the advice that every cluster of two nodes gets.
+    /// Excludes the advice that every two-node cluster gets.
     private static List<ClusterFinding> problems(ClusterPicture picture) {
         return Diagnosis.whole(picture.at(NOW)).stream()
                 .filter(found -> !Diagnosis.isAdvice(found.kind().name()))
@@ -73,31 +73,31 @@ class LongRunTest {
                     assertThat(found.kind().name()).isEqualTo(finding);
                     assertThat(found.sentence()).isEqualTo(sentence);
                 });
-        assertThat(Diagnosis.of(picture.at(NOW)).health()).as("it is well now").isEqualTo(Health.OK);
+        assertThat(Diagnosis.of(picture.at(NOW)).health()).as("a risk does not affect health").isEqualTo(Health.OK);
     }
 
     @Test
-    void aClusterThatIsWellInTheLongRunHasNothing() {
+    void healthyClusterHasNoRisks() {
         assertThat(problems(well())).isEmpty();
     }
 
     @Test
-    void slotsThatHoldLogBackOrBelongToNobodyAreFound() {
+    void detectsRetainingAndInactiveSlots() {
         ServerVitals.Slot ofStandby = new ServerVitals.Slot("repmgr_slot_2", 12 * GB, false);
         assertFound(
                 well().with(N1.described(vitals(List.of(ofStandby), null), NOW), NOW),
                 "slot_retains_wal",
-                "The replication slot repmgr_slot_2 on n1, which nobody uses, holds 12 GB of log back.");
+                "The replication slot repmgr_slot_2 on n1 is inactive and retains 12 GB of WAL.");
         assertFound(
                 well().with(
                                 N1.described(vitals(List.of(new ServerVitals.Slot("reporting", 5, false)), null), NOW),
                                 NOW),
                 "slot_idle",
-                "Nobody uses the replication slot reporting on the primary n1.");
+                "The replication slot reporting on the primary n1 is inactive.");
     }
 
     @Test
-    void aDiskThatWillBeFullWithinADayIsFoundWithTheHour() {
+    void forecastsWhenDiskWillBeFull() {
         ClusterPicture picture = ClusterPicture.unknown(new ClusterId("orders"))
                 .with(Views.steady("orders", 1, 2))
                 .with(N1.primary(1, 5), NOW)
@@ -111,11 +111,11 @@ class LongRunTest {
         assertFound(
                 picture,
                 "disk_filling",
-                "The disk with data of n1 is full on 23 Nov, 04:00 UTC if it goes on like this: 40 GB are free.");
+                "The data disk of n1 will be full on 23 Nov, 04:00 UTC at the current rate (40 GB free).");
     }
 
     @Test
-    void aDiskThatIsFullIsFoundThoughItFillsNoMore() {
+    void detectsFullDiskWithoutGrowth() {
         ServerVitals.Volume disk = new ServerVitals.Volume("data", 4_096, 1000 * GB);
         ServerVitals vitals = new ServerVitals(List.of(disk), List.of(), null, new ServerVitals.Ages(1, 0), SETTINGS);
         ClusterPicture picture = well();
@@ -123,31 +123,31 @@ class LongRunTest {
             picture = picture.with(N1.described(vitals, NOW), NOW.minusSeconds(minute * 60L));
         }
 
-        assertFound(picture, "disk_filling", "The disk with data of n1 is full: 4.0 kB are free.");
+        assertFound(picture, "disk_filling", "The data disk of n1 is full (4.0 kB free).");
     }
 
     @Test
-    void anArchiveThatFailsIsFound() {
+    void detectsFailingArchiver() {
         assertFound(
                 well().with(N1.described(vitals(List.of(), "00000001000000000000000A"), NOW), NOW),
                 "archiver_failing",
-                "n1 cannot archive its log: archive_command fails at 00000001000000000000000A.");
+                "n1 cannot archive WAL: archive_command fails for 00000001000000000000000A.");
     }
 
     @Test
-    void oldTransactionsAreFound() {
+    void detectsWraparoundRiskAndOldPreparedTransaction() {
         assertFound(
                 well().with(N1.described(aged(1_400_000_000, Duration.ZERO), NOW), NOW),
                 "wraparound_ahead",
-                "The oldest transaction of n1 that is not frozen was 1400 million ago.");
+                "The oldest unfrozen transaction ID on n1 is 1400 million transactions old.");
         assertFound(
                 well().with(N1.described(aged(1, Duration.ofHours(2)), NOW), NOW),
                 "prepared_transaction_old",
-                "A transaction on n1 was prepared 120 minutes ago and has not ended.");
+                "A transaction on n1 was prepared 120 minutes ago and is still open.");
     }
 
     @Test
-    void settingsThatAFailoverWouldBringOutAreFound() {
+    void detectsSettingsThatAffectFailover() {
         assertFound(
                 well().with(N2.described(with(Map.of("max_connections", "50", "wal_log_hints", "on")), NOW), NOW),
                 "settings_differ",
@@ -156,11 +156,11 @@ class LongRunTest {
         assertFound(
                 well().with(N1.described(with(noHints), NOW), NOW).with(N2.described(with(Map.of()), NOW), NOW),
                 "rewind_impossible",
-                "n1 cannot be rewound after a failover, since wal_log_hints and data_checksums are off.");
+                "n1 cannot be rewound after a failover because wal_log_hints and data_checksums are off.");
     }
 
     @Test
-    void clocksThatAreApartAreFoundWhateverTheReadersShows() {
+    void detectsClockSkewIndependentlyOfMonitorClock() {
         Instant odd = NOW.plusSeconds(3_600);
         assertFound(
                 well().with(N1.described(vitals(List.of(), null), odd), NOW)
@@ -170,7 +170,7 @@ class LongRunTest {
     }
 
     @Test
-    void aClusterWithoutASuccessorIsOneFailureFromDown() {
+    void detectsMissingElectableStandby() {
         ClusterView two = Views.steady("orders", 1, 2);
         ClusterView.Member second = two.members().getLast();
         ClusterView none = new ClusterView(
@@ -182,22 +182,22 @@ class LongRunTest {
                         two.members().getFirst(),
                         new ClusterView.Member(second.node(), second.profile(), false, second.upstream())));
 
-        assertFound(steady(none), "no_electable_standby", "No standby could take over from n1.");
+        assertFound(steady(none), "no_electable_standby", "No standby can be promoted if n1 fails.");
     }
 
     @Test
-    void aPauseWithoutEndAndASynchronousSetWithoutStandbysAreFound() {
+    void detectsLongPauseAndDegradedSynchronousReplication() {
         ClusterPolicy.Pause pause = new ClusterPolicy.Pause("alice", "new disks", NOW.minusSeconds(90_000), null);
         assertFound(
                 steady(with(ClusterPolicy.NONE.with(pause))),
                 "pause_forgotten",
-                "alice paused failover 25 hours ago (new disks): nobody takes over from a lost primary.");
+                "alice paused failover 25 hours ago (new disks). A failed primary will not be replaced.");
         ClusterPicture empty = steady(with(ClusterPolicy.NONE.with(new ClusterPolicy.Synchronous(0, List.of()))));
-        assertThat(problems(empty)).as("it may be switched off").isEmpty();
+        assertThat(problems(empty)).as("synchronous mode may be disabled").isEmpty();
         assertFound(
                 empty.with(Views.event("orders", "e1", EventKind.SYNCHRONOUS_DEGRADED, "none is left", NOW)),
                 "synchronous_degraded",
-                "Commits wait for no standby, and should: a failover now may lose some.");
+                "No synchronous standby is available. A failover could lose committed transactions.");
     }
 
     private static ClusterView with(ClusterPolicy policy) {
@@ -206,7 +206,7 @@ class LongRunTest {
     }
 
     @Test
-    void aWitnessIsRecommendedForTwoVotersWithoutAffectingHealthOrReadiness() {
+    void recommendsWitnessForTwoVotersWithoutAffectingHealth() {
         assertThat(Diagnosis.whole(well().at(NOW)))
                 .extracting(found -> found.kind().name())
                 .containsExactly("witness_recommended");

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class StatusReportTest {
 
     @Test
-    void aNodeThatHasSaidNothingButAHeartbeatCanBeReadByOthers() {
+    void statusOfUndescribedNodeSurvivesJsonRoundTrip() {
         Instant now = Instant.parse("2026-11-23T04:00:00Z");
         ClusterStatus status = StatusReport.of(ClusterPicture.unknown(new ClusterId("orders"))
                 .with(Node.of("orders", 1).primary(1, 5_000), now)

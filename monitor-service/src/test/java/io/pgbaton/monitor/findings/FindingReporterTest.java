@@ -36,7 +36,7 @@ import org.postgresql.ds.PGSimpleDataSource;
 @RealPostgres
 class FindingReporterTest {
 
-    /// Others tell of theirs on the same broker.
+    /// Other tests publish events to the same broker, so this cluster name is unique.
     private static final String CLUSTER = "findings";
 
     private static final long MB = 1024 * 1024;
@@ -65,7 +65,7 @@ class FindingReporterTest {
     }
 
     @Test
-    void twoMonitorsTellAFindingOnceAndAnotherOneOnceThatItIsOver(PostgresServer server) throws Exception {
+    void multipleMonitorsEmitEachFindingEventOnce(PostgresServer server) throws Exception {
         KafkaBroker broker = KafkaBroker.shared();
         KafkaTopics.createAll(broker, 3);
         try (CommittedReader events =
@@ -78,7 +78,7 @@ class FindingReporterTest {
                 first.look(() -> lagging(at, 40 * MB));
                 assertThat(second.look(() -> lagging(at, 40 * MB))).hasSize(at == 40 ? 1 : 0);
             }
-            first.tell(); // Kafka is away from here, and this monitor is killed then
+            first.tell(); // This monitor cannot reach Kafka and is then killed.
             second.tell();
             FindingReporter third = new FindingReporter(database(server), bus);
             for (int at : List.of(60, 90, 121)) {
@@ -100,7 +100,7 @@ class FindingReporterTest {
                     .containsEntry("unit", "bytes");
             ClusterEvent over = told.getLast();
             assertThat(over.subject().kind()).isEqualTo("finding_resolved");
-            assertThat(over.outcome().details()).isEqualTo("no longer: The standby n2 is 40 MB behind the primary.");
+            assertThat(over.outcome().details()).isEqualTo("Resolved: The standby n2 is 40 MB behind the primary.");
             assertThat(over.outcome().data())
                     .containsEntry("figure", Long.toString(40 * MB))
                     .containsEntry("threshold", Long.toString(16 * MB))
@@ -144,14 +144,14 @@ class FindingReporterTest {
         });
         events.poll(Duration.ofMillis(100)).forEach(entry -> {
             if (entry.key().equals(CLUSTER)) {
-                throw new AssertionError("told more than once");
+                throw new AssertionError("Duplicate event");
             }
         });
         return read;
     }
 
     @Test
-    void whatIsDueWhileTheDatabaseIsAwayIsOpenedWhenItIsBack(PostgresServer server) throws Exception {
+    void opensDueFindingAfterDatabaseRecovers(PostgresServer server) throws Exception {
         try (EventWriter nowhere = new EventWriter(BusAddress.plain("127.0.0.1:1"))) {
             FindingReporter reporter = new FindingReporter(database(server), nowhere);
             List<ClusterNow> other = lagging(0, 40 * MB);
@@ -159,7 +159,7 @@ class FindingReporterTest {
             server.stop(StopMode.IMMEDIATE);
             try {
                 reporter.look(() -> lagging(40, 40 * MB));
-                throw new AssertionError("it is away");
+                throw new AssertionError("Expected a failure while the database is down");
             } catch (SQLException expected) {
                 server.start();
             }

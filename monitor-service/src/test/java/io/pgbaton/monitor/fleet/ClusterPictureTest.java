@@ -35,7 +35,7 @@ class ClusterPictureTest {
             steady.with(N1.primary(1, 5_000), NOW).with(N2.standby(1, 1, 4_500, 4_000), NOW);
 
     @Test
-    void aHealthyClusterReadsAsInRepmgr() {
+    void statusTextMatchesRepmgr() {
         ClusterNow now = running.at(NOW);
 
         assertThat(StatusText.of(now, N1.id())).isEqualTo("* running");
@@ -43,7 +43,7 @@ class ClusterPictureTest {
     }
 
     @Test
-    void aDescriptionIsTheLastOneWhateverItSharesWithTheOneBefore() {
+    void keepsLatestDescription() {
         ClusterPicture first = running.with(N1.described(vitals(900, "100"), NOW), NOW);
 
         for (ServerVitals next : List.of(vitals(800, "100"), vitals(800, "200"))) {
@@ -56,7 +56,7 @@ class ClusterPictureTest {
     }
 
     @Test
-    void settingsAndProfileThatAreAsBeforeAreNotKeptAnew() {
+    void reusesUnchangedSettingsAndProfile() {
         ServerVitals before = vitals(900, "100");
         NodeDescribed first = N1.described(before, NOW);
 
@@ -79,7 +79,7 @@ class ClusterPictureTest {
     }
 
     @Test
-    void lagIsCountedFromThePrimarysLatestPosition() {
+    void measuresLagFromLatestPrimaryPosition() {
         ClusterPicture later = running.with(N1.primary(2, 9_000), NOW);
 
         assertThat(later.at(NOW).lagBytes(N2.id())).hasValue(5_000);
@@ -87,20 +87,20 @@ class ClusterPictureTest {
     }
 
     @Test
-    void lagIsTheStandbysOwnUntilThePrimaryHasSpoken() {
+    void usesStandbyLagUntilPrimaryReports() {
         ClusterPicture alone = steady.with(N2.standby(1, 1, 4_500, 4_000), NOW);
 
         assertThat(alone.at(NOW).lagBytes(N2.id())).hasValue(500);
     }
 
     @Test
-    void aNodeNotHeardForThreeSecondsIsUnreachable() {
+    void nodeIsUnreachableAfterThreeSecondsWithoutHeartbeat() {
         assertThat(StatusText.of(running.at(NOW.plusMillis(3_000)), N2.id())).isEqualTo("  running");
         assertThat(StatusText.of(running.at(NOW.plusMillis(3_001)), N2.id())).isEqualTo("? unreachable");
     }
 
     @Test
-    void aServerThatIsDownHasFailedAndAHungOneRunsInDoubt() {
+    void distinguishesCrashedFromHungServer() {
         ClusterPicture crashed = running.with(N2.without(2, ServerState.CRASHED), NOW);
         ClusterPicture hung = running.with(N2.without(2, ServerState.HUNG), NOW);
 
@@ -109,7 +109,7 @@ class ClusterPictureTest {
     }
 
     @Test
-    void aCloneSaysHowFarItIs() {
+    void showsCloneProgress() {
         Heartbeat rebuilding = N2.without(2, ServerState.REBUILDING);
         Heartbeat cloning = new Heartbeat(
                 rebuilding.cluster(),
@@ -124,7 +124,7 @@ class ClusterPictureTest {
     }
 
     @Test
-    void anotherRoleThanTheRegisteredOneIsMarked() {
+    void marksRoleMismatch() {
         ClusterPicture swapped = running.with(N2.primary(2, 6_000), NOW).with(N1.standby(2, 2, 6_000, 6_000), NOW);
 
         assertThat(StatusText.of(swapped.at(NOW), N2.id())).isEqualTo("! running as primary");
@@ -133,7 +133,7 @@ class ClusterPictureTest {
     }
 
     @Test
-    void aRunningNodeNobodyRegisteredIsMarked() {
+    void marksUnregisteredNode() {
         Node stranger = Node.of("orders", 9);
         ClusterNow now = running.with(stranger.standby(1, 1, 1, 1), NOW).at(NOW);
 
@@ -142,14 +142,14 @@ class ClusterPictureTest {
     }
 
     @Test
-    void aHeartbeatReadTwiceDoesNotMakeTheNodeYounger() {
+    void duplicateHeartbeatDoesNotRefreshNode() {
         ClusterPicture again = running.with(N2.standby(1, 1, 1, 1), NOW.plusSeconds(60));
 
         assertThat(again.at(NOW.plusSeconds(60)).isFresh(N2.id())).isFalse();
     }
 
     @Test
-    void aRestartedAgentBeginsAnewWithItsNumbers() {
+    void acceptsSequenceResetAfterAgentRestart() {
         Node restarted = new Node(N2.cluster(), N2.id(), "boot-2");
 
         ClusterPicture back = running.with(N2.standby(50, 1, 1, 1), NOW).with(restarted.standby(1, 1, 7, 7), NOW);
@@ -158,7 +158,7 @@ class ClusterPictureTest {
     }
 
     @Test
-    void aSecondAgentUnderANodesIdChangesNothingThatIsShownOfIt() {
+    void ignoresSecondAgentWithSameNodeId() {
         Node own = new Node(N1.cluster(), N1.id(), "a1/3/host");
         Node copy = new Node(N1.cluster(), N1.id(), "b2/1/other");
         ClusterView named = Views.naming(steady.view(), N1.id(), "a1");
@@ -169,7 +169,7 @@ class ClusterPictureTest {
                 .with(own.primary(1, 5_000), NOW)
                 .with(elsewhere, NOW)
                 .with(copy.without(9, ServerState.CRASHED), NOW);
-        // heard before the view is read, in whichever order
+        // The reports arrive before the view.
         ClusterPicture late = steady.with(own.described(), NOW)
                 .with(own.primary(1, 5_000), NOW)
                 .with(elsewhere, NOW)
@@ -182,14 +182,14 @@ class ClusterPictureTest {
             assertThat(StatusText.of(now, N1.id())).isEqualTo("* running");
             assertThat(now.name(N1.id())).isEqualTo("n1");
             assertThat(Diagnosis.of(now).sentences())
-                    .contains("A second agent speaks under the node id 1 of n1 and is not heeded: stop it, or give it a"
-                            + " node_id of its own.")
+                    .contains("A second agent uses the node ID 1 of n1 and is ignored. Stop it, or give it a unique"
+                            + " node_id.")
                     .noneMatch(sentence -> sentence.contains("primary"));
         });
     }
 
     @Test
-    void anotherAgentIsShownOnceTheViewNamesIt() {
+    void switchesToAgentNamedByView() {
         Node former = new Node(N1.cluster(), N1.id(), "a1/3/host");
         Node next = new Node(N1.cluster(), N1.id(), "b2/1/other");
         ClusterView named = Views.naming(steady.view(), N1.id(), "a1");
@@ -203,7 +203,7 @@ class ClusterPictureTest {
     }
 
     @Test
-    void anOlderViewDoesNotReplaceANewerOne() {
+    void ignoresOlderView() {
         ClusterPicture newer = steady.with(Views.of("orders", 2, 2, new Phase.Steady()));
 
         assertThat(newer.view().primary()).contains(N2.id());
@@ -213,7 +213,7 @@ class ClusterPictureTest {
     }
 
     @Test
-    void eventsAreKeptNewestFirstEachOnceAndNotForEver() {
+    void keepsBoundedDistinctEventsNewestFirst() {
         ClusterPicture told = steady;
         for (int i = 0; i < 80; i++) {
             told = told.with(
@@ -227,7 +227,7 @@ class ClusterPictureTest {
     }
 
     @Test
-    void eventsAreInTheOrderOfTheLogWhateverTheirWritersClocksSay() {
+    void ordersEventsByKafkaTimestamp() {
         ClusterPicture told = steady.with(
                         Views.event("orders", "lost", EventKind.FAILOVER_STARTED, "", NOW.plusSeconds(90))
                                 .loggedAt(NOW))

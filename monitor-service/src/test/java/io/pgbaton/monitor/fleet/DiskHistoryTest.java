@@ -27,25 +27,25 @@ class DiskHistoryTest {
     }
 
     @Test
-    void aDiskThatFillsEvenlyIsFullWhenItsRestIsUsed() {
+    void extrapolatesSteadyGrowth() {
         DiskHistory history = over(90, minute -> (90 - minute / 2) * GB);
 
         assertThat(history.fullIn(0, 45 * GB, START.plusSeconds(5_400)))
                 .hasValueSatisfying(left -> assertThat(left).isCloseTo(Duration.ofMinutes(90), Duration.ofMinutes(3)));
         assertThat(history.fullIn(1, 45 * GB, START.plusSeconds(5_400)))
-                .as("no disk of its own")
+                .as("no separate WAL disk")
                 .isEmpty();
     }
 
     @Test
-    void aFileThatWasWrittenOnceIsNoTrend() {
+    void ignoresOneTimeGrowth() {
         DiskHistory history = over(60, minute -> minute < 10 ? 50 * GB : 20 * GB);
 
         assertThat(history.fullIn(0, 20 * GB, START.plusSeconds(3_600))).isEmpty();
     }
 
     @Test
-    void nothingIsSaidBeforeHalfAnHour() {
+    void needsThirtyMinutesOfData() {
         DiskHistory history = over(25, minute -> (90 - minute) * GB);
 
         assertThat(history.tells(START.plusSeconds(1_500))).isFalse();

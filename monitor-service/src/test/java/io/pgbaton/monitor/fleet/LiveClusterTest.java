@@ -27,7 +27,7 @@ class LiveClusterTest {
     private final Random random = new Random(17);
 
     @Test
-    void isThePictureWithEveryRecordFoldedIn() {
+    void matchesImmutableStateForRandomRecords() {
         ClusterPicture plain = ClusterPicture.unknown(ORDERS);
         for (int step = 0; step < 20_000; step++) {
             Instant heard = NOW.plusMillis(step * 400L);
@@ -48,7 +48,7 @@ class LiveClusterTest {
                     plain = plain.with(event);
                 }
                 default -> {
-                    // some come again, or late
+                    // Include duplicate and late heartbeats.
                     Heartbeat said = any(node, step - random.nextInt(10));
                     live.fold(said, heard);
                     plain = plain.with(said, heard);
@@ -88,7 +88,7 @@ class LiveClusterTest {
     }
 
     @Test
-    void keepsNothingOfAHeartbeatThatIsNewInItsNumbersOnly() {
+    void doesNotRetainHeartbeatWhenOnlyPositionsChange() {
         Heartbeat first = Node.of("orders", 2).standby(1, 1, 100, 100);
         live.fold(first, NOW);
 
@@ -99,7 +99,7 @@ class LiveClusterTest {
     }
 
     @Test
-    void silenceIsASignAndAPositionIsNone() {
+    void fingerprintChangesWithFreshnessButNotPosition() {
         live.fold(Node.of("orders", 1).primary(1, 100), NOW);
         LiveCluster.Signs well = live.signs(NOW);
         Instant later = NOW.plusSeconds(60);

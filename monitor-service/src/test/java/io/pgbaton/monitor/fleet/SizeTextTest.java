@@ -9,7 +9,7 @@ class SizeTextTest {
 
     @ParameterizedTest
     @CsvSource({"0,0 B", "999,999 B", "1024,1.0 kB", "17000,17 kB", "16777216,16 MB", "5000000000,4.7 GB"})
-    void isWrittenForAPerson(long bytes, String text) {
+    void formatsHumanReadableSize(long bytes, String text) {
         assertThat(SizeText.of(bytes)).isEqualTo(text);
     }
 }

@@ -21,24 +21,24 @@ class PassageTest {
     }
 
     @Test
-    void aTokenIsReadByNobodyOnTheWay() {
+    void refusesToForwardTokenUnencrypted() {
         assertThat(problem(true, "https://s1:8741", "http://127.0.0.1:8741", "http://localhost:8741"))
                 .isEmpty();
         assertThat(problem(true, "https://s1:8741", "http://s2:8741"))
-                .hasValueSatisfying(why -> assertThat(why).contains("have pgbaton.failover.url begin with https://"));
+                .hasValueSatisfying(why -> assertThat(why).contains("set pgbaton.failover.url to an https:// URL"));
     }
 
     @Test
-    void whoHasNoneIsToldHowToGetOne() {
+    void explainsHowToObtainToken() {
         assertThat(problem(false, "https://s1:8741"))
-                .hasValueSatisfying(why -> assertThat(why).contains("open /login/certificate here", "https://s1:8741"));
+                .hasValueSatisfying(why -> assertThat(why).contains("open /login/certificate to exchange", "https://s1:8741"));
         assertThat(new Passage(OtherService.NOTIFIER, List.of(URI.create("http://n1:8743")), false).problem(false))
-                .as("where nobody logs in")
+                .as("authentication is disabled")
                 .isEmpty();
     }
 
     @Test
-    void aServiceThatIsNowhereIsASettingThatIsMissing() {
+    void namesMissingUrlSetting() {
         assertThat(problem(true)).hasValueSatisfying(why -> assertThat(why).contains("set pgbaton.failover.url"));
     }
 }

@@ -44,7 +44,7 @@ class AuditTest {
         server.execute("DROP SCHEMA IF EXISTS repmgr CASCADE");
     }
 
-    /// One of several that run at the same time.
+    /// Returns a new monitor instance that shares the database.
     private History monitor() {
         PGSimpleDataSource source = new PGSimpleDataSource();
         source.setUrl(server.jdbcUrl());
@@ -73,7 +73,7 @@ class AuditTest {
     }
 
     @Test
-    void severalMonitorsWriteOneChain() throws Exception {
+    void concurrentMonitorsWriteOneChain() throws Exception {
         List<History> monitors = List.of(monitor(), monitor());
         for (History monitor : monitors) {
             monitor.storeEvents(List.of(event("orders", "first", EventKind.ACCESS_GRANTED)), Span.NONE);
@@ -109,7 +109,7 @@ class AuditTest {
     }
 
     @Test
-    void whatIsWrittenStaysAndWhoForcesItIsFoundOut() throws Exception {
+    void rejectsChangesAndDetectsTampering() throws Exception {
         History monitor = monitor();
         monitor.storeEvents(
                 List.of(
@@ -131,7 +131,7 @@ class AuditTest {
     }
 
     @Test
-    void whoMaySeeSomeClustersFindsNoEventOfOthers() throws Exception {
+    void restrictsEventsToVisibleClusters() throws Exception {
         History monitor = monitor();
         monitor.storeEvents(
                 List.of(

@@ -17,7 +17,7 @@ class HeartbeatSamplerTest {
     private final HeartbeatSampler fold = new HeartbeatSampler();
 
     @Test
-    void aStandbysSampleIsMeasuredAgainstThePrimarysLastPosition() {
+    void measuresStandbyAgainstLastPrimaryPosition() {
         assertThat(fold.sample(N1.primary(1, 9_000), AT)).isEmpty();
 
         Sample sample = fold.sample(N2.standby(1, 1, 8_000, 7_500), AT).orElseThrow();
@@ -29,7 +29,7 @@ class HeartbeatSamplerTest {
     }
 
     @Test
-    void withoutAPrimaryTheStandbysOwnWordCounts() {
+    void usesStandbyPositionWithoutPrimary() {
         Sample sample = fold.sample(N2.standby(1, 1, 8_000, 7_500), AT).orElseThrow();
 
         assertThat(sample.primary()).isEqualTo(N1.id());
@@ -37,7 +37,7 @@ class HeartbeatSamplerTest {
     }
 
     @Test
-    void aServerThatIsDownGivesNoSample() {
+    void skipsServerThatIsDown() {
         assertThat(fold.sample(N2.without(1, ServerState.CRASHED), AT)).isEmpty();
     }
 }

@@ -92,7 +92,7 @@ class HistoryTest {
     }
 
     @Test
-    void aCleanupDeletesWhatIsOlderOfOneClusterOrStandbyAndSaysSo() throws Exception {
+    void cleanupDeletesOldSamplesAndEmitsEvent() throws Exception {
         String cluster = cluster();
         String other = cluster();
         for (String one : List.of(cluster, other)) {
@@ -119,7 +119,7 @@ class HistoryTest {
     }
 
     @Test
-    void aLargeCleanupGoesInBatches() throws Exception {
+    void largeCleanupRunsInBatches() throws Exception {
         String cluster = cluster();
         database.transact(connection -> {
             try (var statement = connection.createStatement()) {
@@ -179,7 +179,7 @@ class HistoryTest {
     }
 
     @Test
-    void readingKafkaAgainAddsNothing() throws Exception {
+    void rereadingKafkaAddsNoDuplicates() throws Exception {
         String cluster = cluster();
         List<Sample> first = samples(cluster, 500);
         List<ClusterEvent> told = List.of(
@@ -189,12 +189,12 @@ class HistoryTest {
         assertThat(history.storeSamples(first.subList(0, 300), read(cluster, -1, 300)))
                 .isTrue();
         assertThat(history.storeSamples(first, read(cluster, -1, 500)))
-                .as("somebody read on from an earlier place")
+                .as("a monitor resumed from an earlier offset")
                 .isFalse();
         assertThat(history.storeSamples(first.subList(300, 500), read(cluster, 300, 500)))
                 .isTrue();
         assertThat(history.storeSamples(first, read(cluster + "-lost", 300, 500)))
-                .as("the database does not know the place any more")
+                .as("the database has lost the offset")
                 .isFalse();
         history.storeEvents(told.subList(0, 1), Span.NONE);
         history.storeEvents(told, Span.NONE);
@@ -208,7 +208,7 @@ class HistoryTest {
     }
 
     @Test
-    void eventsAreInTheOrderOfTheLogWhateverTheirWritersClocksSay() throws Exception {
+    void ordersEventsByKafkaTimestamp() throws Exception {
         String cluster = cluster();
         ClusterEvent lost = Views.event(cluster, cluster + "-1", EventKind.FAILOVER_STARTED, "", now.plusSeconds(90));
         ClusterEvent promoted = Views.event(cluster, cluster + "-2", EventKind.FAILOVER_PROMOTE, "", now);
@@ -225,7 +225,7 @@ class HistoryTest {
     }
 
     @Test
-    void eventsOfKindsThisVersionDoesNotKnowAreStoredAndFound() throws Exception {
+    void storesUnknownEventTypes() throws Exception {
         String cluster = cluster();
         ClusterEvent strange = Views.event(
                 cluster,
@@ -254,7 +254,7 @@ class HistoryTest {
     }
 
     @Test
-    void eventsAreFoundByTheLabelsThatTheyHadWhenTheyWereTold() throws Exception {
+    void filtersEventsByLabelsAtPublication() throws Exception {
         String cluster = cluster();
         ClusterEvent up = Views.event(cluster, cluster + "-a", EventKind.SERVER_UP, "up", now);
         Map<String, String> payments = Map.of("team", "payments", "tier", "1");
@@ -279,7 +279,7 @@ class HistoryTest {
     }
 
     @Test
-    void whatIsStoredWhileTheDatabaseIsDownIsThereOnceWhenItIsBack() throws Exception {
+    void retriesWriteUntilDatabaseRecovers() throws Exception {
         String cluster = cluster();
         history.storeSamples(samples(cluster, 10), Span.NONE);
         server.stop(StopMode.IMMEDIATE);
@@ -301,7 +301,7 @@ class HistoryTest {
     }
 
     @Test
-    void aRowPostgresRefusesDoesNotHoldUpTheOthers() throws Exception {
+    void rejectedRowDoesNotBlockBatch() throws Exception {
         String cluster = cluster();
         Instant tooLate = Instant.parse("+300000-01-01T00:00:00Z");
         ClusterEvent hopeless =
@@ -317,7 +317,7 @@ class HistoryTest {
     }
 
     @Test
-    void theRegisterOfNodesFollowsViewsAndHeartbeats() throws Exception {
+    void nodeTableFollowsViewsAndHeartbeats() throws Exception {
         String cluster = cluster();
         NodeRegister register = new NodeRegister(database);
         ClusterPicture picture = ClusterPicture.unknown(new ClusterId(cluster))
@@ -336,7 +336,7 @@ class HistoryTest {
     }
 
     @Test
-    void aPeriodIsAnsweredOldestFirstWithTheNewestWhenThereAreTooMany() throws Exception {
+    void returnsNewestSamplesInChronologicalOrder() throws Exception {
         String cluster = cluster();
         history.storeSamples(samples(cluster, 100), Span.NONE);
         History.Period all = new History.Period(now.minusSeconds(1_000), now);

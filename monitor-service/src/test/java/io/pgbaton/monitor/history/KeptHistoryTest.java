@@ -42,7 +42,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.postgresql.ds.PGSimpleDataSource;
 
-/// Each test has a database of its own.
+/// Tests rollups, partitions and retention. Each test uses a new database.
 @RealPostgres
 class KeptHistoryTest {
 
@@ -90,20 +90,20 @@ class KeptHistoryTest {
     }
 
     @Test
-    void aMinuteThatStillGetsRowsIsNotRolledUpYet() throws Exception {
+    void doesNotRollUpMinuteThatStillReceivesRows() throws Exception {
         Instant before = hour.minus(Duration.ofHours(2));
         history.storeSamples(List.of(sample(before, 10), sample(before.plusSeconds(60), 20)), Span.NONE);
         QuietHistory.lastRowsCame(database, "-5 minutes");
         history.storeSamples(List.of(sample(before.plusSeconds(70), 30)), Span.NONE);
         String minutes = "SELECT string_agg(samples::text, ' ' ORDER BY since) FROM repmgr.lag_by_minute";
 
-        // one transaction, in which the clock stands still
+        // Use one transaction, so that now() is constant.
         database.transact(connection -> {
             try (var statement = connection.createStatement()) {
                 statement.execute("UPDATE repmgr.rollups_due SET noted = now() WHERE noted > now() - interval '4 min'");
             }
-            assertThat(RollUps.next(connection)).as("the minute that is quiet").isTrue();
-            assertThat(RollUps.next(connection)).as("another one").isFalse();
+            assertThat(RollUps.next(connection)).as("the idle minute").isTrue();
+            assertThat(RollUps.next(connection)).as("the active minute").isFalse();
             return 0;
         });
         assertThat(query(minutes)).isEqualTo("1");
@@ -111,11 +111,11 @@ class KeptHistoryTest {
 
         QuietHistory.lastRowsCame(database, "1 year");
         database.transact(RollUps::next);
-        assertThat(query(minutes)).as("though the clock was wrong").isEqualTo("1 2");
+        assertThat(query(minutes)).as("despite a write time in the future").isEqualTo("1 2");
     }
 
     @Test
-    void whatAServersDiskHasIsKeptOnceWhoeverWritesIt() throws Exception {
+    void storesServerSampleOnceAcrossMonitors() throws Exception {
         ServerVitals vitals = new ServerVitals(
                 List.of(new ServerVitals.Volume("data", 5, 9)),
                 List.of(new ServerVitals.Slot("a", 3, true), new ServerVitals.Slot("b", 7, true)),
@@ -138,7 +138,7 @@ class KeptHistoryTest {
     }
 
     @Test
-    void minutesAndHoursHaveTheLeastMostAverageAndLastOfTheirSamples() throws Exception {
+    void rollupsHaveMinMaxAverageAndLast() throws Exception {
         Instant before = hour.minus(Duration.ofHours(2));
         history.storeSamples(
                 List.of(sample(before, 10), sample(before.plusSeconds(20), 70), sample(before.plusSeconds(59), 40)),
@@ -160,7 +160,7 @@ class KeptHistoryTest {
     }
 
     @Test
-    void whatIsTooOldGoesWithItsPartitionAndTheMinutesStandForIt() throws Exception {
+    void dropsExpiredPartitionAndServesRollups() throws Exception {
         Instant old = hour.minus(Duration.ofHours(9));
         history.storeSamples(
                 IntStream.range(0, 240)
@@ -186,14 +186,14 @@ class KeptHistoryTest {
                 .containsExactly(59L, 119L, 179L, 239L);
         assertThat(history.samples(
                         ORDERS, Optional.empty(), new History.Period(old.plusSeconds(70), old.plusSeconds(100)), 1_000))
-                .as("a moment of that time has the worst of its minute")
+                .as("a short range returns the maximum of its minute")
                 .extracting(HistorySample::replicationLag)
                 .containsExactly(119L);
         history.storeSamples(List.of(sample(old, 1)), Span.NONE);
     }
 
     @Test
-    void aMonitorWhoseClockIsYearsAheadDropsNothing() throws Exception {
+    void monitorWithFutureClockDropsNothing() throws Exception {
         history.storeSamples(List.of(sample(hour, 5)), Span.NONE);
 
         new Retention(database, partitions, Map.of(TimedTable.SAMPLES, Duration.ofHours(6)))
@@ -202,9 +202,9 @@ class KeptHistoryTest {
         assertThat(query("SELECT count(*) FROM repmgr.samples")).isEqualTo("1");
     }
 
-    /// `pg_relation_size` is one of the test's own: nobody writes gigabytes here.
+    /// Overrides `pg_relation_size` to avoid writing gigabytes.
     @Test
-    void samplesOfALargeFleetHaveNoIndexByClusterThoughTheirTableIsMadeAnHourAhead() throws Exception {
+    void precreatedPartitionOfLargeFleetHasNoClusterIndex() throws Exception {
         String last = TimedTable.SAMPLES.at(hour.minus(Duration.ofHours(1))).name();
         query("SELECT 1");
         try (var connection = source.getConnection();
@@ -227,7 +227,7 @@ class KeptHistoryTest {
     }
 
     @Test
-    void aNewHistoryGivesUpItsIndexByClusterOnceTheFleetIsSeenToBeLarge() throws Exception {
+    void dropsClusterIndexOnceFleetIsLarge() throws Exception {
         Retention retention = new Retention(database, partitions, Map.of());
         retention.makeAhead(hour);
 
@@ -235,7 +235,7 @@ class KeptHistoryTest {
         assertThat(indexed()).containsExactly(true, true);
 
         retention.expect(standbys(4_000), hour.plus(Duration.ofMinutes(1)));
-        assertThat(indexed()).as("those that are silent give no samples").containsExactly(true, true);
+        assertThat(indexed()).as("unreachable standbys produce no samples").containsExactly(true, true);
 
         try (var dump = source.getConnection();
                 var statement = dump.createStatement()) {
@@ -243,14 +243,14 @@ class KeptHistoryTest {
             statement.execute(
                     "SELECT FROM repmgr." + TimedTable.SAMPLES.at(hour).name());
             retention.expect(standbys(4_000), hour);
-            assertThat(indexed()).as("while somebody reads this hour").containsExactly(true, false);
+            assertThat(indexed()).as("the current partition is being read").containsExactly(true, false);
         }
 
         retention.expect(standbys(4_000), hour);
         assertThat(indexed()).containsExactly(false, false);
     }
 
-    /// Each speaks twice a second, and did at the beginning of the hour.
+    /// Returns standbys that send two heartbeats per second, the last at the start of the hour.
     private List<ClusterNow> standbys(int count) {
         Heartbeat.Server server = new Heartbeat.Server(ServerState.RUNNING, Role.STANDBY, null, null, null);
         Heartbeat.Standing standing = new Heartbeat.Standing(Term.NONE, Term.NONE, Term.NONE, 0);
@@ -259,16 +259,16 @@ class KeptHistoryTest {
                 count, ClusterPicture.unknown(ORDERS).with(said, hour).at(hour));
     }
 
-    /// This hour's samples, and the next one's.
+    /// Returns whether the sample partitions of this hour and the next are indexed.
     private List<Boolean> indexed() throws SQLException {
         return database.transact(connection -> List.of(
                 Partitions.isIndexed(connection, hour),
                 Partitions.isIndexed(connection, hour.plus(Duration.ofHours(1)))));
     }
 
-    /// Whoever gets less than he asked for takes them for the last ones.
+    /// Callers treat a short page as the last one.
     @Test
-    void aRowThatMakesNoEventEndsNoPage() throws Exception {
+    void invalidRowDoesNotShortenPage() throws Exception {
         history.storeEvents(
                 List.of(
                         Views.event("orders", "one", EventKind.SERVER_UP, "up", hour),
@@ -288,7 +288,7 @@ class KeptHistoryTest {
     }
 
     @Test
-    void anInstallationOfBeforeKeepsEveryRow() throws Exception {
+    void migrationKeepsExistingRows() throws Exception {
         flyway("31").migrate();
         try (var connection = source.getConnection();
                 var statement = connection.createStatement()) {
@@ -321,7 +321,7 @@ class KeptHistoryTest {
             assertThat(database.transact(RollUps::next)).isTrue();
         }
         assertThat(query("SELECT count(*) FROM repmgr.monitoring_history"))
-                .as("what stands for them is not shown beside them")
+                .as("rollups do not duplicate raw samples")
                 .isEqualTo("601");
 
         database.transact(connection -> {

@@ -42,23 +42,23 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
-/// What a reader that waits for a database has to outlive. Whatever happens: each record is stored once, and readiness
-/// says whether the picture is that of the bus.
+/// Tests recovery from database and Kafka failures. Each record must be stored once, and readiness must reflect
+/// whether the live state is current.
 @QuarkusTest
 @QuarkusTestResource(value = OwnBusAndHistory.class, restrictToAnnotatedClass = true)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class LastingChannelsTest {
 
     private static final Duration PATIENCE = Duration.ofSeconds(60);
-    /// `max.poll.interval.ms` and all others are shorter.
+    /// Longer than `max.poll.interval.ms` and every other timeout.
     private static final Duration LONGER_THAN_EVERY_TIME_OUT = Duration.ofSeconds(7);
 
     private static final String GROUP = "pgbaton-monitor-history-heartbeats";
     private static final int CLUSTERS = 12;
 
-    /// Of all tests: nothing may be missing later, either.
+    /// Accumulates across tests, so that later tests also detect lost rows.
     private static long said;
-    /// Rows of heartbeats that say something impossible beside what they are for.
+    /// The number of heartbeats with an out-of-range value, which are still stored.
     private static long odd;
 
     @TestHTTPResource("/q/health/ready")
@@ -71,7 +71,7 @@ class LastingChannelsTest {
         try {
             return client.send(HttpRequest.newBuilder(ready).build(), HttpResponse.BodyHandlers.ofString());
         } catch (IOException e) {
-            throw new AssertionError("readiness does not answer", e);
+            throw new AssertionError("Readiness request failed", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new AssertionError("interrupted", e);
@@ -117,7 +117,7 @@ class LastingChannelsTest {
 
     @Test
     @Order(1)
-    void isReadyWhenTheTopicsAreThereAndRead() {
+    void becomesReadyOnceTopicsExist() {
         assertThat(readiness().statusCode()).isEqualTo(503);
         KafkaTopics.createAll(OwnBusAndHistory.broker(), 6);
         awaitReadiness(200);
@@ -128,7 +128,7 @@ class LastingChannelsTest {
 
     @Test
     @Order(2)
-    void aDatabaseThatIsAwayForLongCostsNoRowAndNoPlaceInTheGroup() throws Exception {
+    void longDatabaseOutageLosesNoRowsOrGroupMembership() throws Exception {
         PostgresServer history = OwnBusAndHistory.history();
         Set<String> before = members();
         history.stop(StopMode.IMMEDIATE);
@@ -146,13 +146,13 @@ class LastingChannelsTest {
 
     @Test
     @Order(3)
-    void aPoisonedRecordStopsNobodyBehindIt() {
+    void poisonRecordDoesNotBlockPartition() {
         String heartbeat =
                 new String(JsonCodec.write(Node.of("poisoned", 2).standby(1, 1, 8_000, 7_000)), StandardCharsets.UTF_8);
         try (Bus bus = new Bus(OwnBusAndHistory.broker().bootstrapServers())) {
             for (int cluster = 0; cluster < CLUSTERS; cluster++) {
                 bus.send(Topic.HEARTBEATS, "lasting-" + cluster, new byte[] {'{', 0, 1});
-                // no table holds a time that long ago
+                // PostgreSQL cannot store a timestamp that far in the past.
                 String impossible = heartbeat
                         .replace("poisoned", "lasting-" + cluster)
                         .replace("\"lagMillis\":12", "\"lagMillis\":" + Long.MAX_VALUE);
@@ -168,7 +168,7 @@ class LastingChannelsTest {
 
     @Test
     @Order(4)
-    void aBrokerThatWasAwayIsReadAgainAndReadinessSaysSoMeanwhile() {
+    void isNotReadyDuringBrokerOutageAndRecovers() {
         OwnBusAndHistory.broker().kill();
         awaitReadiness(503);
         OwnBusAndHistory.startBroker();
@@ -180,7 +180,7 @@ class LastingChannelsTest {
 
     @Test
     @Order(5)
-    void partitionsMayMoveInTheMiddleOfABatch() {
+    void survivesRebalanceDuringBatch() {
         PostgresServer history = OwnBusAndHistory.history();
         history.pause();
         beat(50);
@@ -211,7 +211,7 @@ class LastingChannelsTest {
 
     @Test
     @Order(6)
-    void whatTheDatabaseHasLostIsReadAgain() {
+    void rereadsRecordsLostByDatabase() {
         OwnBusAndHistory.history()
                 .execute("TRUNCATE repmgr.samples; DELETE FROM repmgr.positions WHERE topic = 'pgbaton.heartbeats'");
         beat(1);
@@ -250,7 +250,7 @@ class LastingChannelsTest {
 
     @Test
     @Order(8)
-    void aRecreatedTopicThatIsLongerThanTheStoredOffsetsIsStoredOnce() throws Exception {
+    void storesRecreatedLongerTopicOnce() throws Exception {
         try (Admin admin = Admin.create(Map.of(
                 AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG,
                 OwnBusAndHistory.broker().bootstrapServers()))) {

@@ -9,7 +9,8 @@ import io.quarkus.test.common.QuarkusTestResourceLifecycleManager;
 import java.nio.file.Path;
 import java.util.Map;
 
-/// A broker without topics and a history database that a test may stop and start. All time-outs are a few seconds.
+/// Provides a broker without topics and a history database, both of which a test may restart. All timeouts are a
+/// few seconds.
 public final class OwnBusAndHistory implements QuarkusTestResourceLifecycleManager {
 
     private static final String PREFIX = "pgbaton.test.own.";
@@ -59,12 +60,12 @@ public final class OwnBusAndHistory implements QuarkusTestResourceLifecycleManag
                 Integer.getInteger(PREFIX + "controller"));
     }
 
-    /// The same broker, seen from the test: the framework may load this class twice.
+    /// Finds the broker through system properties, because Quarkus may load this class twice.
     static KafkaBroker broker() {
         return KafkaBroker.attached(Long.getLong(PREFIX + "pid"), settings());
     }
 
-    /// After a kill.
+    /// Restarts the broker after it was killed.
     static void startBroker() {
         KafkaBroker broker = new KafkaBroker(settings());
         broker.start();

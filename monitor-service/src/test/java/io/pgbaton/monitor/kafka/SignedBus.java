@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Has the monitor listen to signed records alone.
+/// Configures the monitor to accept only signed records.
 public final class SignedBus implements QuarkusTestResourceLifecycleManager {
 
     private static final String FOLDER = "pgbaton.test.signed";
@@ -47,7 +47,7 @@ public final class SignedBus implements QuarkusTestResourceLifecycleManager {
                 "PLAINTEXT");
     }
 
-    /// The way to Kafka of the agent of node 2 of the cluster `signed`.
+    /// Returns the Kafka connection settings for the agent of node 2 in the cluster `signed`.
     static BusAddress agent(String bootstrapServers) {
         LiveCredentials own = new LiveCredentials(
                 new CredentialsFolder(Path.of(System.getProperty(FOLDER)).resolve("agent")));

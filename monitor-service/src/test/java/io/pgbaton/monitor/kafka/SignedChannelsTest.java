@@ -21,7 +21,7 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.Test;
 
-/// The interceptors that judge records are in the clients of the channels, too.
+/// Checks that the consumers of all channels verify signatures.
 @QuarkusTest
 @QuarkusTestResource(value = OwnBusAndHistory.class, restrictToAnnotatedClass = true)
 @QuarkusTestResource(value = SignedBus.class, restrictToAnnotatedClass = true)
@@ -34,7 +34,7 @@ class SignedChannelsTest {
     LiveFleet fleet;
 
     @Test
-    void whatIsNotSignedIsNeitherShownNorStored() throws Exception {
+    void dropsUnsignedRecords() throws Exception {
         String servers = OwnBusAndHistory.broker().bootstrapServers();
         KafkaTopics.createAll(servers, 1);
         try (Bus forger = new Bus(servers);

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Records are read while their rows are written. Rows and positions are kept together or not at all.
+/// Records are decoded lazily while their rows are written. Rows and offsets are committed atomically.
 class StoredTopicTest {
 
     private static final String TOPIC = "heartbeats";
@@ -30,7 +30,7 @@ class StoredTopicTest {
     private final AtomicInteger read = new AtomicInteger();
 
     @Test
-    void aRecordIsReadWhenItsRowIsAskedForAndOnceHoweverOftenThatIsWritten() throws InterruptedException {
+    void decodesEachRecordLazilyAndOnce() throws InterruptedException {
         topic((rows, span) -> {
                     assertThat(rows.iterator().next()).isEqualTo("0/0");
                     assertThat(read).hasValue(1);
@@ -45,7 +45,7 @@ class StoredTopicTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2})
-    void eachRecordIsStoredOnceWhicheverPartitionAnotherMonitorHasBegun(int partition) throws InterruptedException {
+    void storesRecordsOnceWhenAnotherMonitorStartedPartition(int partition) throws InterruptedException {
         topic((rows, span) -> {
                     if (positions.isEmpty()) {
                         commit(List.of(partition + "/0"), new Span(TOPIC, Map.of(partition, new Span.Step(-1, 1))));

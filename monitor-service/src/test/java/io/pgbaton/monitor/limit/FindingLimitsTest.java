@@ -18,7 +18,7 @@ class FindingLimitsTest {
     }
 
     @Test
-    void theLastOneThatFitsCounts() {
+    void lastMatchingOverrideWins() {
         String setting = "16MB, reports-*=1GB, location:dc2=64MB, tier:1=4MB";
         Site orders = new Site("orders", "dc1", Map.of("tier", "2"));
 
@@ -27,11 +27,11 @@ class FindingLimitsTest {
         assertThat(limit(setting, new Site("reports-7", "dc2", Map.of()))).isEqualTo(64 << 20);
         assertThat(limit(setting, new Site("reports-7", "dc2", Map.of("tier", "1"))))
                 .isEqualTo(4 << 20);
-        assertThat(limit("old.*=1GB", orders)).as("no pattern of Java's").isEqualTo(STANDARD);
+        assertThat(limit("old.*=1GB", orders)).as("a glob, not a regular expression").isEqualTo(STANDARD);
     }
 
     @Test
-    void aFindingCanBeSwitchedOffForSomeOrOnForSome() {
+    void findingCanBeDisabledOrEnabledPerCluster() {
         Site orders = new Site("orders", "dc1", Map.of());
 
         assertThat(limit("off", orders)).isNaN();
@@ -40,15 +40,15 @@ class FindingLimitsTest {
     }
 
     @Test
-    void whatIsNoLimitIsSaidWithWhatWouldBeRight() {
+    void rejectsInvalidThreshold() {
         assertThatThrownBy(() -> FindingLimits.parse("16 apples", Optional.of(Quantity.BYTES)))
-                .hasMessage("\"16 apples\" is no amount: write it as 16MB");
+                .hasMessage("\"16 apples\" is not a valid amount: expected a value such as 16MB");
         assertThatThrownBy(() -> FindingLimits.parse("16MB", Optional.empty()))
-                .hasMessageContaining("neither on nor off");
+                .hasMessageContaining("must be on or off");
     }
 
     @Test
-    void amountsAreWrittenAsTheyAreRead() {
+    void formatsAndParsesAmounts() {
         assertThat(Quantity.BYTES.written(10.0 * (1L << 30))).isEqualTo("10GB");
         assertThat(Quantity.SECONDS.written(43_200)).isEqualTo("12h");
         assertThat(Quantity.SECONDS.parse("90min")).isEqualTo(5_400);

@@ -13,19 +13,19 @@ class BrokerClockTest {
     private final BrokerClock clock = new BrokerClock();
 
     @Test
-    void aBrokerWhoseClockIsBehindMakesNoNodeLookSilent() {
+    void slowBrokerClockDoesNotAgeHeartbeats() {
         clock.heard(NOW.minusSeconds(30), NOW);
 
         assertThat(clock.heard(NOW.minusSeconds(29), NOW.plusSeconds(1))).isEqualTo(NOW.plusSeconds(1));
     }
 
     @Test
-    void aBrokerWhoseClockIsAheadMakesNoNodeSpeakInTheFuture() {
+    void fastBrokerClockDoesNotProduceFutureTimes() {
         assertThat(clock.heard(NOW.plusSeconds(3600), NOW)).isEqualTo(NOW);
     }
 
     @Test
-    void theBacklogHasItsTrueAgeOnceSomethingFreshWasRead() {
+    void backlogKeepsItsAgeAfterFreshRecord() {
         clock.heard(NOW.minusMillis(5), NOW);
 
         assertThat(clock.heard(NOW.minusSeconds(12), NOW))
@@ -33,7 +33,7 @@ class BrokerClockTest {
     }
 
     @Test
-    void aCorrectedClockIsLearnedWithinTwoMinutes() {
+    void adaptsToClockCorrectionWithinTwoMinutes() {
         clock.heard(NOW, NOW);
         for (int i = 1; i <= 130; i++) {
             Instant now = NOW.plusSeconds(i);

@@ -15,7 +15,7 @@ import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// A thousand clusters of two nodes, looked at without waiting.
+/// Tests summaries of 1,000 two-node clusters, refreshed explicitly.
 class FleetSummariesTest {
 
     private static final Instant NOW = Instant.parse("2026-11-23T04:00:00Z");
@@ -53,9 +53,9 @@ class FleetSummariesTest {
                 .toList();
     }
 
-    /// Or a stream would take the state of before for the new one, and never tell that.
+    /// Otherwise a stream would treat the old status as current and never send the new one.
     @Test
-    void noChangeIsNewerThanTheStatusThatIsToldWithIt() {
+    void summariesAreConsistentWithStatusInSnapshot() {
         ClusterId orders = new ClusterId("orders");
         LiveFleet fleet = new LiveFleet(FindingLimits.STANDARD);
         FleetSummaries all = new FleetSummaries(fleet, FailoverPace.STANDARD);
@@ -73,7 +73,7 @@ class FleetSummariesTest {
     }
 
     @Test
-    void aNodeThatFailsAnEventAndAViewShowAtTheNextLook() {
+    void failureAndViewChangeAppearAtNextRefresh() {
         long edition = summaries.whole().edition();
 
         picture.fold(Node.of("c1999", 2).without(++beat, ServerState.CRASHED), NOW);
@@ -94,7 +94,7 @@ class FleetSummariesTest {
     }
 
     @Test
-    void lagShowsWhenItsTurnComesAndOnlyWhatIsMuch() {
+    void onlySignificantLagAppearsWithinOneRotation() {
         long edition = summaries.whole().edition();
         say("c1990", 8 * MB);
         say("c1991", 1_000);
@@ -111,7 +111,7 @@ class FleetSummariesTest {
     }
 
     @Test
-    void aFleetThatStandsStillStaysAtItsEdition() {
+    void unchangedFleetKeepsItsEdition() {
         long edition = summaries.whole().edition();
         for (int look = 0; look < 20; look++) {
             say("c1234", look);

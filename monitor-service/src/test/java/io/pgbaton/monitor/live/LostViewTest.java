@@ -52,7 +52,7 @@ class LostViewTest {
         assertThat(status.standing().issues())
                 .singleElement()
                 .asString()
-                .contains("Automatic failover is unavailable", "docs/kafka-outage.md");
+                .contains("Automatic failover is unavailable", "docs/troubleshooting/kafka-outage.md");
         assertThat(status.nodes()).extracting(NodeStatus::status).containsExactly("* running", "  running");
         ClusterReadiness readiness = ClusterReadiness.of(now, FailoverPace.STANDARD);
         assertThat(readiness.score()).isZero();

@@ -17,8 +17,8 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/// What a large fleet costs, without the bus. Limits are generous: they catch what grows with the fleet and
-/// should not.
+/// Measures the CPU cost of a large fleet without Kafka. The generous limits catch only work that wrongly grows
+/// with the fleet size.
 class TenThousandClustersTest {
 
     private static final int CLUSTERS = 10_000;
@@ -50,7 +50,7 @@ class TenThousandClustersTest {
         }
     }
 
-    /// Milliseconds of the processor, sorted: what else runs on the machine does not count.
+    /// Returns sorted CPU times in milliseconds, which other load on the machine does not affect.
     private static double[] times(int calls, Runnable call) {
         double[] millis = new double[calls];
         for (int turn = 0; turn < calls; turn++) {
@@ -68,7 +68,7 @@ class TenThousandClustersTest {
     }
 
     @Test
-    void aPageOfClustersTakesNoLongerThanInASmallFleet() {
+    void pageCostDoesNotGrowWithFleet() {
         double[] millis = times(CALLS, () -> {
             List<ClusterStatus> page = SUMMARIES.look(_ -> true).changedSince(0).stream()
                     .limit(PAGE)
@@ -82,21 +82,21 @@ class TenThousandClustersTest {
     }
 
     @Test
-    void keepingTheSummariesRightTakesALittleOfOneCore() {
+    void refreshUsesFractionOfOneCore() {
         long[] sequence = {2};
         for (int warm = 0; warm < 5; warm++) {
             speak(sequence[0]++);
             SUMMARIES.refresh(FLEET.clusters(), FLEET.instant());
         }
         double[] millis = times(40, () -> SUMMARIES.refresh(FLEET.clusters(), FLEET.instant()));
-        say("a look at the fleet, each half second", millis);
+        say("summary refresh (twice per second)", millis);
 
         assertThat(millis[20]).isLessThan(100);
         assertThat(SUMMARIES.look(new ClusterId("c10007")::equals).entries()).hasSize(1);
     }
 
     @Test
-    void theWholeFleetIsOneAnswerOfAFewHundredKilobytes() {
+    void serializesWholeFleetQuickly() {
         double[] millis = times(20, () -> {
             JsonAnswer _ = JsonAnswer.of(SUMMARIES.whole().changedSince(0));
         });

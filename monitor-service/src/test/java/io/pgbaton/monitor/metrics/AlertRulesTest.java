@@ -10,13 +10,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// The alert rules that are shipped, on recorded series, by Prometheus's own judge.
+/// Tests the shipped alerting rules with promtool.
 class AlertRulesTest {
 
     private static final Path FOLDER = Path.of("..", "distribution", "src", "prometheus");
@@ -30,7 +31,7 @@ class AlertRulesTest {
 
     @ParameterizedTest
     @CsvSource({"check, pgbaton.rules.yml", "test, pgbaton.rules.test.yml"})
-    void theRulesAlertWhenTheyShouldAndOnlyThen(String judge, String file) {
+    void rulesPassPromtool(String judge, String file) {
         ExternalCommand.Ended judged =
                 Promtool.run("promtool", judge, "rules", FOLDER.resolve(file).toString());
 
@@ -38,7 +39,20 @@ class AlertRulesTest {
     }
 
     @Test
-    void theyAskForMetricsThatThereAre() throws IOException {
+    void everyAlertNamesAnExistingPage() throws IOException {
+        String rules = Files.readString(FOLDER.resolve("pgbaton.rules.yml"));
+
+        assertThat(Pattern.compile("- alert: ").splitAsStream(rules).skip(1))
+                .isNotEmpty()
+                .allSatisfy(alert -> {
+                    Matcher runbook = Pattern.compile("runbook: '(docs/[^']+)'").matcher(alert);
+                    assertThat(runbook.find()).as(alert).isTrue();
+                    assertThat(Path.of("..", runbook.group(1))).exists();
+                });
+    }
+
+    @Test
+    void rulesUseOnlyDocumentedMetrics() throws IOException {
         String rules = Files.readString(FOLDER.resolve("pgbaton.rules.yml"));
 
         assertThat(MetricsPage.names())

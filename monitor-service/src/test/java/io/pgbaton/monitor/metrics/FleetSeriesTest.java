@@ -48,7 +48,7 @@ class FleetSeriesTest {
     }
 
     @Test
-    void aClusterAndItsNodesAreTold() {
+    void exportsClusterAndNodeSeries() {
         assertThat(series(ALL, fleet(1)))
                 .containsEntry("pgbaton_fleet_clusters", 1.0)
                 .containsEntry("pgbaton_fleet_clusters_without_primary", 0.0)
@@ -62,7 +62,7 @@ class FleetSeriesTest {
     }
 
     @Test
-    void aNodeThatWasTakenOutHasNoSeriesOnceItIsSilent() {
+    void dropsSeriesOfUnregisteredUnreachableNode() {
         FleetPicture picture = new FleetPicture(FindingLimits.STANDARD);
         picture.fold(Node.of("orders", 1).primary(1, 9_000), HEARD.plusSeconds(60));
         picture.fold(Node.of("orders", 2).standby(1, 1, 9_000, 9_000), HEARD.plusSeconds(60));
@@ -82,7 +82,7 @@ class FleetSeriesTest {
     }
 
     @Test
-    void nodesHaveTheNamesOfOtherToolsToo() {
+    void exportsCompatibleMetricNames() {
         assertThat(series(ALL, fleet(1)))
                 .containsEntry("patroni_primaryorders-1,n1", 1.0)
                 .containsEntry("patroni_replicaorders-1,n1", 0.0)
@@ -96,7 +96,7 @@ class FleetSeriesTest {
     }
 
     @Test
-    void aSilentNodeDoesNotRunUnderTheNamesOfOtherTools() {
+    void omitsCompatibleStatusOfUnreachableNode() {
         FleetPicture picture = new FleetPicture(FindingLimits.STANDARD);
         picture.fold(Views.steady("orders", 1, 2));
         picture.fold(Node.of("orders", 1).primary(1, 9_000), HEARD);
@@ -107,7 +107,7 @@ class FleetSeriesTest {
     }
 
     @Test
-    void withoutClustersAndNodesTheSizeIsThatOfNoFleet() {
+    void seriesCountIsConstantWithoutClusterAndNodeDetail() {
         FleetSeries.Detail totals = new FleetSeries.Detail(false, false, Set.of(MetricDialect.PATRONI));
 
         assertThat(series(totals, fleet(50)).keySet())

@@ -24,8 +24,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/// How fast the page of the fleet is with 5,000 clusters, or `-Dpgbaton.test.clusters=2000`. Needs the machine for
-/// itself.
+/// Measures the fleet page with 5,000 clusters, or as set by `-Dpgbaton.test.clusters`. Requires an idle machine.
 @QuarkusTest
 @QuarkusTestResource(value = LargeFleet.class, restrictToAnnotatedClass = true)
 class FleetAtScaleTest {
@@ -37,9 +36,9 @@ class FleetAtScaleTest {
     @SuppressWarnings("NullAway.Init")
     URI home;
 
-    @SuppressWarnings("try") // nobody speaks any more while the last figure is taken
+    @SuppressWarnings("try") // the fleet is closed explicitly before the results are checked
     @Test
-    void isThereWithinASecondScrollsFluidlyAndShowsChangesWithinASecond() throws InterruptedException {
+    void loadsScrollsAndUpdatesWithinLimits() throws InterruptedException {
         try (Bus bus = new Bus(LargeFleet.bus());
                 DemoFleet fleet = new DemoFleet(bus, CLUSTERS, Duration.ofSeconds(2));
                 HeadlessBrowser browser = new HeadlessBrowser();
@@ -86,7 +85,7 @@ class FleetAtScaleTest {
         return number(page, "Math.max(...window.tasks)");
     }
 
-    /// Milliseconds from an event to the cell that says so.
+    /// Returns the median time in milliseconds from an event to the update of its cell.
     private static double change(Page page, Bus bus) {
         List<Double> taken = new ArrayList<>();
         for (int each = 1; each <= CHANGES; each++) {
@@ -95,7 +94,7 @@ class FleetAtScaleTest {
             long begun = System.nanoTime();
             bus.say(Views.labelled(
                     Views.of(name, 1, 3, new Phase.Halted(Reason.LAG_ABOVE_LIMIT, "promote by hand")), Map.of()));
-            bus.say(Views.event(name, name + "-halted", EventKind.FAILOVER_HALTED, "nobody may be", Instant.now()));
+            bus.say(Views.event(name, name + "-halted", EventKind.FAILOVER_HALTED, "no candidate", Instant.now()));
             bus.flush();
             page.locator("[data-testid=cluster-" + name + "][data-health=halted]")
                     .waitFor();

@@ -9,6 +9,7 @@ import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
 import com.microsoft.playwright.assertions.LocatorAssertions;
 import com.microsoft.playwright.assertions.PlaywrightAssertions;
+import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.Reason;
 import io.pgbaton.contracts.decision.Phase;
 import io.pgbaton.monitor.fixture.Bus;
@@ -20,6 +21,7 @@ import io.quarkus.test.common.http.TestHTTPResource;
 import io.quarkus.test.junit.QuarkusTest;
 import java.net.URI;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -29,7 +31,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/// Two thousand clusters on the real pages. What other services would answer is made up in the browser.
+/// Tests the web UI with 2,000 clusters. Responses of the other services are stubbed in the browser.
 @QuarkusTest
 @QuarkusTestResource(value = LargeFleet.class, restrictToAnnotatedClass = true)
 class FleetOnPagesTest {
@@ -105,10 +107,10 @@ class FleetOnPagesTest {
     }
 
     @Test
-    void theMapHasEveryClusterAndTheDocumentThoseNearTheWindow() {
+    void mapRendersOnlyClustersNearViewport() {
         go("/");
         allAreThere();
-        // the map is drawn in short steps: it has what is near the window some frames later
+        // The map is drawn incrementally over several frames.
         page.waitForCondition(() -> page.locator("#map a").count() >= 500);
         assertThat(page.locator("#map a").count()).isLessThan(1_600);
 
@@ -116,7 +118,7 @@ class FleetOnPagesTest {
         eventually(page.locator("#map a")).hasCount(6);
         assertThat(page.url()).endsWith("?q=orders-12");
         assertThat(page.request().get(home.resolve("/assets/map.js").toString()).headers())
-                .as("a browser that kept the scripts of an older version")
+                .as("browsers must revalidate cached scripts")
                 .containsEntry("cache-control", "no-cache");
         page.reload();
         eventually(page.locator("#map a")).hasCount(6);
@@ -128,7 +130,7 @@ class FleetOnPagesTest {
     }
 
     @Test
-    void whatChangesShowsWithoutAsking() {
+    void updatesLive() {
         go("/?q=geo-3");
         isVisible("[data-testid=cluster-geo-3]");
         bus.say(Views.labelled(
@@ -141,7 +143,7 @@ class FleetOnPagesTest {
     }
 
     @Test
-    void aClusterSaysWhyItFailedOverAndADialogWhatWouldHappen() {
+    void clusterPageShowsDecisionAndSwitchoverPreview() {
         page.route("**/api/v1/clusters/orders/requests", answer("""
                 {"id":"r1","cluster":"orders","state":"DONE","steps":[
                  {"at":"2026-01-01T00:00:00Z","text":"stop n2 cleanly, after a checkpoint; promote n1 under term 4"}]}"""));
@@ -157,13 +159,34 @@ class FleetOnPagesTest {
         assertThat(HeadlessBrowser.serious(page)).isEqualTo(List.of());
     }
 
+    /// The monitor has no history database here, so this also tests filtering of the events in memory.
+    @Test
+    void hidesAuditEventsUnlessRequested() {
+        bus.say(Views.event("geo-4", "geo-4-down", EventKind.SERVER_DOWN, "down", Instant.now()));
+        for (int number = 0; number < 80; number++) {
+            bus.say(Views.event("geo-4", "geo-4-" + number, EventKind.ACCESS_GRANTED, "granted", Instant.now()));
+        }
+        bus.flush();
+        go("/");
+        allAreThere();
+
+        go("/events?cluster=geo-4&audit=true");
+        hasText("[data-id=geo-4-79] .title b", "Access granted");
+        page.locator("select[name=audit]").selectOption("");
+        eventually(page.locator("[data-kind=access_granted]")).hasCount(0);
+
+        go("/clusters/geo-4");
+        hasText("[data-id=geo-4-down] .title b", "Server down");
+        eventually(page.locator("[data-kind=access_granted]")).hasCount(0);
+    }
+
     private static Consumer<Route> answer(String json) {
         return route -> route.fulfill(
                 new Route.FulfillOptions().setContentType("application/json").setBody(json));
     }
 
     @Test
-    void aPageSaysWhenItsMonitorHearsNothing() {
+    void warnsWhenMonitorHasNoCurrentData() {
         page.route(
                 "**/live/events",
                 route -> route.fulfill(new Route.FulfillOptions()
@@ -175,7 +198,7 @@ class FleetOnPagesTest {
     }
 
     @Test
-    void axeFindsNothingSeriousOnAnyPage() {
+    void hasNoSeriousAccessibilityViolations() {
         for (String path : List.of("/", "/?q=orders-1", "/events", "/findings", "/notifications")) {
             go(path);
             isVisible("[data-testid=live][data-state=live]");
@@ -183,9 +206,9 @@ class FleetOnPagesTest {
         }
     }
 
-    /// `-Dpgbaton.docs.write=true` takes the pictures of docs/page.md anew.
+    /// `-Dpgbaton.docs.write=true` retakes the screenshots in docs/images.
     @Test
-    void thePicturesOfTheDocs() {
+    void takesScreenshotsForDocs() {
         assumeTrue(Boolean.getBoolean("pgbaton.docs.write"));
         new PagePictures(browser, home).takeAll();
     }

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// A broker of its own: what a large fleet says on it, no other test hears. There is no history.
+/// Provides a dedicated broker, so that a large fleet does not affect other tests. There is no history database.
 public final class LargeFleet implements QuarkusTestResourceLifecycleManager {
 
     private static final String BUS = "pgbaton.test.large.bus";
@@ -29,7 +29,7 @@ public final class LargeFleet implements QuarkusTestResourceLifecycleManager {
         return System.getProperty(BUS);
     }
 
-    /// After those that give every test of this module its bus.
+    /// Runs after the resources that configure the shared broker, to override their setting.
     @Override
     public int order() {
         return 1;

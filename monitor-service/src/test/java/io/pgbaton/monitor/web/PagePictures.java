@@ -18,8 +18,8 @@ import java.util.List;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
 
-/// The pictures of docs/page.md. All that is on them comes from the service, but for the figures of the charts: nobody
-/// waits a day for a picture.
+/// Takes the screenshots in docs/images. All content comes from the service, except for the generated 24-hour chart
+/// data.
 record PagePictures(HeadlessBrowser browser, URI home) {
 
     private static final Path FOLDER = Path.of("..", "docs", "images");
@@ -83,7 +83,7 @@ record PagePictures(HeadlessBrowser browser, URI home) {
         List<@Nullable Long> size = new ArrayList<>();
         List<@Nullable Long> retained = new ArrayList<>();
         for (int point = 0; point < POINTS; point++) {
-            // busy by day, and a backup at night
+            // Simulate a daily load cycle and a nightly backup.
             double busy = 1.2 + Math.sin(point * 2 * Math.PI / POINTS);
             boolean backup = point > 60 && point < 75;
             at.add(from + point * 86_400L / POINTS);

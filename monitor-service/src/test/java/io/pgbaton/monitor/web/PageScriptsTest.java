@@ -2,21 +2,22 @@ package io.pgbaton.monitor.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pgbaton.contracts.EventKind;
 import io.pgbaton.monitor.fixture.ApiLinter;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// What the pages' scripts do with answers that come late or again: no browser makes those come in the order that is
-/// wanted.
+/// Tests the web UI's scripts in Node.js, where the order of responses can be controlled.
 class PageScriptsTest {
 
     private static final Path ASSETS = Path.of("src", "main", "resources", "META-INF", "resources", "assets");
 
-    /// As much of a document as the scripts need. `answer` gives the oldest question of a path its rows.
+    /// A minimal DOM. `answer` responds to the oldest pending request for a path.
     private static final String PAGE = """
             const make = () => ({ children: [], dataset: {}, style: {}, attributes: {}, heard: {},
               setAttribute(name, value) {
@@ -43,9 +44,9 @@ class PageScriptsTest {
     @SuppressWarnings("NullAway.Init")
     private Path folder;
 
-    /// What it prints.
+    /// Runs the script and returns its output.
     private String run(String script) throws IOException, InterruptedException {
-        for (String name : new String[] {"api.js", "decisions.js", "dom.js", "eventlist.js", "login.js"}) {
+        for (String name : new String[] {"api.js", "decisions.js", "dom.js", "eventlist.js", "eventtext.js", "login.js"}) {
             Files.copy(ASSETS.resolve(name), folder.resolve(name));
         }
         Files.writeString(folder.resolve("package.json"), "{\"type\": \"module\"}");
@@ -60,7 +61,43 @@ class PageScriptsTest {
     }
 
     @Test
-    void eventsOfTheFilterBeforeAreNotPutAmongThoseOfTheNewOne() throws Exception {
+    void everyEventTypeHasTitle() throws Exception {
+        String titled = run("""
+                import { EVENT_TITLES } from './eventtext.js';
+                console.log(Object.keys(EVENT_TITLES).join("\\n"));
+                """);
+
+        assertThat(titled.lines())
+                .containsExactlyInAnyOrderElementsOf(Arrays.stream(EventKind.values())
+                        .map(EventKind::wireName)
+                        .toList());
+    }
+
+    @Test
+    void describesAuditedRequestsWithoutJson() throws Exception {
+        String described = run("""
+                import { eventDetails } from './eventtext.js';
+                const describe = (kind, action, why) => console.log(eventDetails(
+                  { subject: { kind }, outcome: { details: action, data: { principal: "admin", action, why } } },
+                  (id) => "n" + id));
+                describe("access_granted", '{"type":"clone-standby","node":3}');
+                describe("access_denied", '{"type":"switchover"}', "requires the operator role");
+                describe("access_granted", '{"type":"from-a-newer-version"}');
+                describe("access_granted", '{"type":"trunca');
+                describe("access_granted", "POST /api/v1/silences");
+                """);
+
+        assertThat(described.lines())
+                .containsExactly(
+                        "admin requested a clone of n3.",
+                        "admin was not authorized to request a switchover: requires the operator role",
+                        "admin requested an operation.",
+                        "admin requested an operation.",
+                        "POST /api/v1/silences");
+    }
+
+    @Test
+    void discardsResponseForPreviousFilter() throws Exception {
         assertThat(run("import { EventList } from './eventlist.js';\n" + PAGE + """
                 const shown = make();
                 const list = new EventList(shown, () => "");
@@ -79,7 +116,7 @@ class PageScriptsTest {
     }
 
     @Test
-    void whoHasToLogInAgainComesBackToWhatHeLookedForAndNowhereElse() throws Exception {
+    void loginReturnsOnlyToLocalPages() throws Exception {
         assertThat(run("import { logIn } from './api.js';\n" + PAGE + """
                 document.getElementById = make;
                 globalThis.history = { replaceState() {} };
@@ -101,7 +138,7 @@ class PageScriptsTest {
     }
 
     @Test
-    void anOlderDecisionIsReadOnWhileOtherThingsHappen() throws Exception {
+    void keepsSelectedDecisionUntilNewOneArrives() throws Exception {
         assertThat(run("import { showDecisions } from './decisions.js';\n" + PAGE + """
                 const explained = (summary) => ({ explanation: JSON.stringify({ at: "2026-01-01T00:00:00Z",
                   decided: { kind: "FAILOVER", summary, change: {} } }) });

@@ -1,4 +1,4 @@
-/// The pages in a real browser, with a fleet of thousands. (test sources)
+/// Tests of the web UI, most of them in a real browser with thousands of clusters.
 @NullMarked
 package io.pgbaton.monitor.web;
 

@@ -29,7 +29,7 @@ class FindingLedgerTest {
     private final FindingLedger ledger = new FindingLedger();
     private long sequence;
 
-    /// What there is to tell at this second, while n2 is so many bytes behind.
+    /// Returns the changes at the given second, with n2 lagging by `lag` bytes.
     private List<FindingChange> at(int second, long lag, OpenFinding... open) {
         Instant now = START.plusSeconds(second);
         return look(now, N2.standby(++sequence, 1, 100 * MB, 100 * MB - lag), now, open);
@@ -44,7 +44,7 @@ class FindingLedgerTest {
     }
 
     @Test
-    void aFindingIsOpenedWhenItHasLasted() {
+    void opensFindingAfterDelay() {
         assertThat(at(0, 40 * MB)).isEmpty();
         assertThat(at(25, 40 * MB)).isEmpty();
         assertThat(at(31, 40 * MB))
@@ -52,23 +52,23 @@ class FindingLedgerTest {
                 .isInstanceOfSatisfying(
                         FindingChange.Opens.class,
                         opens -> assertThat(FindingKey.of(opens.found())).isEqualTo(LAGGING.key()));
-        assertThat(at(36, 40 * MB, LAGGING)).as("it is open").isEmpty();
+        assertThat(at(36, 40 * MB, LAGGING)).as("already open").isEmpty();
     }
 
     @Test
-    void aMomentOfLagIsNone() {
+    void ignoresBriefLag() {
         assertThat(at(0, 40 * MB)).isEmpty();
         assertThat(at(5, 0)).isEmpty();
-        assertThat(at(31, 40 * MB)).as("it begins anew").isEmpty();
+        assertThat(at(31, 40 * MB)).as("the delay restarts").isEmpty();
     }
 
     @Test
-    void aFigureThatSwingsAroundItsLimitIsOneFinding() {
+    void valueOscillatingAroundThresholdStaysOneFinding() {
         assertThat(at(0, 15 * MB, LAGGING)).isEmpty();
-        assertThat(at(120, 15 * MB, LAGGING)).as("nearly as much is not over").isEmpty();
+        assertThat(at(120, 15 * MB, LAGGING)).as("just below the threshold").isEmpty();
         assertThat(at(125, 2 * MB, LAGGING)).isEmpty();
         assertThat(at(150, 17 * MB, LAGGING)).isEmpty();
-        assertThat(at(190, 2 * MB, LAGGING)).as("it begins anew").isEmpty();
+        assertThat(at(190, 2 * MB, LAGGING)).as("the delay restarts").isEmpty();
         assertThat(at(251, 2 * MB, LAGGING))
                 .singleElement()
                 .isInstanceOfSatisfying(
@@ -77,7 +77,7 @@ class FindingLedgerTest {
     }
 
     @Test
-    void whatIsWrongWithANodeThatFallsSilentIsNotOver() {
+    void keepsFindingOpenWhenNodeStopsSendingHeartbeats() {
         Heartbeat last = N2.standby(++sequence, 1, 100 * MB, 60 * MB);
 
         assertThat(look(START.plusSeconds(300), last, START, LAGGING)).isEmpty();

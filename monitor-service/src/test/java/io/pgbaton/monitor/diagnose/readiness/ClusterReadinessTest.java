@@ -43,14 +43,14 @@ class ClusterReadinessTest {
     }
 
     @Test
-    void aHealthyClusterFailsOverOnceTheLeaseIsOverAndLosesWhatTheBestStandbyLacks() {
+    void estimatesDowntimeAndLossOfHealthyCluster() {
         ClusterReadiness ready = of(ClusterPolicy.NONE, 5_000, 4_500, 4_500);
 
         assertThat(ready).isEqualTo(new ClusterReadiness(100, List.of(), 3_630L, 500L));
     }
 
     @Test
-    void theLossIsUnknownWithoutThePrimarysWalPosition() {
+    void lossIsUnknownWithoutPrimaryWalPosition() {
         ClusterPicture picture = ClusterPicture.unknown(new ClusterId("orders"))
                 .with(Views.steady("orders", 1, 3))
                 .with(N2.standby(1, 1, 5, 5), NOW);
@@ -60,7 +60,7 @@ class ClusterReadinessTest {
     }
 
     @Test
-    void whatHasToBeReplayedFirstTakesItsTime() {
+    void includesReplayBacklogInDowntime() {
         ClusterReadiness ready = of(ClusterPolicy.NONE, 700 * MB, 700 * MB, 60 * MB);
 
         assertThat(ready.expectedMillis()).isBetween(13_600L, 13_700L);
@@ -68,7 +68,7 @@ class ClusterReadinessTest {
     }
 
     @Test
-    void nothingIsLostWhereCommitsWaitForAStandby() {
+    void expectsNoLossWithSynchronousReplication() {
         ClusterPolicy one =
                 ClusterPolicy.NONE.with(new ClusterPolicy.Synchronous(1, List.of(new NodeId(2), new NodeId(3))));
 
@@ -77,19 +77,19 @@ class ClusterReadinessTest {
     }
 
     @Test
-    void aStandbyThatIsTooFarBehindIsNotPromotedByItself() {
+    void standbyBeyondMaximumLagIsNotPromotedAutomatically() {
         ClusterReadiness late = of(ClusterPolicy.NONE, 90 * MB, 20 * MB, 20 * MB);
 
         assertThat(late.score()).isZero();
         assertThat(late.reasons().getFirst().sentence())
-                .startsWith("n2 is the best standby and lacks 70")
-                .endsWith("more than a failover may lose.");
+                .startsWith("The best standby, n2, is missing 70")
+                .endsWith("exceeds the maximum lag for automatic failover.");
         assertThat(late.expectedMillis()).isNull();
         assertThat(late.expectedLossBytes()).isEqualTo(70 * MB);
     }
 
     @Test
-    void whatWaitsForAPersonHasNoTime() {
+    void hasNoEstimateWhenOperatorActionIsRequired() {
         ClusterPolicy paused =
                 ClusterPolicy.NONE.with(new ClusterPolicy.Pause("alice", "new disks", NOW.minusSeconds(60), null));
         ClusterPolicy again = ClusterPolicy.NONE.with(
@@ -99,13 +99,13 @@ class ClusterReadinessTest {
             assertThat(ready.score()).isEqualTo(50);
             assertThat(ready.expectedMillis()).isNull();
             assertThat(ready.reasons().getFirst().sentence())
-                    .isEqualTo("alice has paused failover (new disks): `pgbaton service unpause`.");
+                    .isEqualTo("alice paused automatic failover (new disks). Run `pgbaton service unpause` to resume it.");
         });
         assertThat(findings(of(again, 5, 5, 5))).containsExactly("acknowledgement_needed");
     }
 
     @Test
-    void withoutAStandbyThereIsNothingToExpect() {
+    void hasNoEstimateWithoutStandby() {
         ClusterPicture alone = ClusterPicture.unknown(new ClusterId("orders"))
                 .with(Views.steady("orders", 1, 2))
                 .with(N1.primary(1, 5), NOW)

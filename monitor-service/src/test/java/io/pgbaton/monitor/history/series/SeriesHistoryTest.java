@@ -55,8 +55,8 @@ class SeriesHistoryTest {
         history = new History(database, new Partitions(), new SimpleMeterRegistry());
     }
 
-    /// The primary writes 1,000 bytes a second, and the standby is `second % 60` bytes behind, half of them
-    /// received.
+    /// The primary writes 1,000 bytes per second. The standby's receive lag and apply lag are each `second % 60`
+    /// bytes.
     private static Sample sample(Instant begin, int second) {
         Lsn written = new Lsn(10_000_000L + 1_000L * second);
         Lsn received = new Lsn(written.bytes() - second % 60);
@@ -70,7 +70,7 @@ class SeriesHistoryTest {
     }
 
     @Test
-    void aFewMinutesComeFromSamplesAndDaysFromTheWorstOfEachMinute() throws Exception {
+    void usesSamplesForShortRangesAndRollupsForLongRanges() throws Exception {
         Instant begin = hour.minus(Duration.ofHours(2));
         history.storeSamples(
                 IntStream.range(0, 600)
@@ -99,7 +99,7 @@ class SeriesHistoryTest {
     }
 
     @Test
-    void halfAnHourOfLongAgoHasTheWorstOfItsHour() throws Exception {
+    void usesHourlyMaximumForOldShortRange() throws Exception {
         Instant begin = hour.minus(Duration.ofHours(2));
         history.storeSamples(
                 IntStream.range(0, 60).mapToObj(second -> sample(begin, second)).toList(), Span.NONE);
@@ -118,7 +118,7 @@ class SeriesHistoryTest {
     }
 
     @Test
-    void disksAndSlotsStandBesideTheLag() throws Exception {
+    void includesDiskAndSlotSeries() throws Exception {
         database.transact(connection -> {
             try (Statement statement = connection.createStatement()) {
                 statement.execute(DISKS);

@@ -20,7 +20,7 @@ class TopologyTest {
             .with(Node.of("orders", 1).primary(1, 9_000), NOW);
 
     @Test
-    void aCascadedStandbyHangsUnderItsUpstream() {
+    void nestsCascadedStandbyUnderUpstream() {
         List<TopologyNode> roots = roots(picture.with(Node.of("orders", 2).standby(1, 1, 9, 9), NOW)
                 .with(Node.of("orders", 3).standby(1, 2, 9, 9), NOW));
 
@@ -37,7 +37,7 @@ class TopologyTest {
     }
 
     @Test
-    void aStandbyWithoutAnUpstreamHangsUnderThePrimaryByABrokenLine() {
+    void showsDetachedStandbyUnderPrimary() {
         List<TopologyNode> roots =
                 roots(picture.with(Node.of("orders", 2).standby(1, new Node.Stream(null, null, 1), 9, 9), NOW));
 
@@ -45,7 +45,7 @@ class TopologyTest {
     }
 
     @Test
-    void standbysThatNameEachOtherAreStillShownOnceEach() {
+    void showsEachStandbyOnceDespiteUpstreamCycle() {
         List<TopologyNode> roots = roots(picture.with(Node.of("orders", 2).standby(1, 3, 9, 9), NOW)
                 .with(Node.of("orders", 3).standby(1, 2, 9, 9), NOW));
 

@@ -1,4 +1,4 @@
-/// What stands on the pages: a cluster, a node, an event, as a person sees it. Values for the templates.
+/// Tests of the web UI's template models.
 @NullMarked
 package io.pgbaton.monitor.web.view;
 
