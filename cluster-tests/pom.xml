@@ -8,7 +8,7 @@
   </parent>
   <artifactId>cluster-tests</artifactId>
   <name>pgbaton cluster tests</name>
-  <description>The whole system: the rules of the architecture, and real fleets from end to end</description>
+  <description>Architecture rules, the simulation and end-to-end tests with real fleets</description>
 
   <properties>
     <test.long>**/KilledMonitorsTest.java,**/SwitchoverFaultsTest.java,**/OutagesTest.java,**/AdoptionTest.java,**/EveryCommandTest.java,**/LeastPrivilegeTest.java,**/UserGuideTest.java,**/LoginMatrixTest.java</test.long>
@@ -40,7 +40,7 @@
       <artifactId>local-fleet</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- The simulation runs their cores, and of their libraries nothing but what those need. -->
+    <!-- The simulation runs their decision logic and needs only the libraries that it uses. -->
     <dependency>
       <groupId>io.pgbaton</groupId>
       <artifactId>node-agent</artifactId>
@@ -65,7 +65,7 @@
         </exclusion>
       </exclusions>
     </dependency>
-    <!-- Who may do what, held against every route. -->
+    <!-- The access table, which is checked against every route. -->
     <dependency>
       <groupId>io.pgbaton</groupId>
       <artifactId>service-http</artifactId>
@@ -82,7 +82,7 @@
       <artifactId>slf4j-jdk14</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- built first: the end-to-end test runs what a user would unpack -->
+    <!-- Built first, because the end-to-end tests run the unpacked distribution. -->
     <dependency>
       <groupId>io.pgbaton</groupId>
       <artifactId>distribution</artifactId>

@@ -8,7 +8,7 @@
   </parent>
   <artifactId>container-tests</artifactId>
   <name>pgbaton container tests</name>
-  <description>The fleet of docker-compose.yml, alone on the machine: it has a dozen programs in containers</description>
+  <description>Tests the fleet of docker-compose.yml, whose dozen containers need the machine to themselves</description>
 
   <properties>
     <test.long>**/ContainersTest.java</test.long>
@@ -25,7 +25,7 @@
       <artifactId>slf4j-jdk14</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- built first: the images hold what a user would unpack -->
+    <!-- Built first, because the images contain the unpacked distribution. -->
     <dependency>
       <groupId>io.pgbaton</groupId>
       <artifactId>distribution</artifactId>
@@ -66,9 +66,9 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <environmentVariables>
-            <!-- what clears up after a killed build is one more image; here the next run does -->
+            <!-- Ryuk needs another image. The next run removes the containers of a killed build instead. -->
             <TESTCONTAINERS_RYUK_DISABLED>true</TESTCONTAINERS_RYUK_DISABLED>
-            <!-- the engine is this host's, also where the build itself runs in a container: it would ask an image -->
+            <!-- The engine is local even if the build runs in a container. Detecting that needs another image. -->
             <TESTCONTAINERS_HOST_OVERRIDE>localhost</TESTCONTAINERS_HOST_OVERRIDE>
           </environmentVariables>
         </configuration>

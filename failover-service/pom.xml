@@ -8,7 +8,7 @@
   </parent>
   <artifactId>failover-service</artifactId>
   <name>pgbaton failover-service</name>
-  <description>Decides, for each cluster, who is primary, and writes every decision with its reason to the log</description>
+  <description>Chooses the primary of each cluster and writes every decision with its reason to the decision log</description>
 
   <properties>
     <test.processes>2</test.processes>

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
-/// `pgbaton adopt` against a cluster of the real repmgr: primary, standby, witness, each with its repmgrd.
+/// Runs `pgbaton adopt` against a real repmgr cluster: a primary, a standby and a witness, each with repmgrd.
 @RealKafka
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class AdoptionTest {
@@ -55,7 +55,7 @@ class AdoptionTest {
 
     @Test
     @Order(1)
-    void aSurveyFindsTheClusterWellAndChangesNothing() throws IOException {
+    void dryRunFindsHealthyClusterAndChangesNothing() throws IOException {
         Pgbaton.Ended ended = pgbaton.adopt(STANDBY, "--dry-run", "--json");
 
         assertThat(ended.status()).as(ended.output()).isZero();
@@ -73,7 +73,7 @@ class AdoptionTest {
 
     @Test
     @Order(2)
-    void whatHasToBeMendedIsSaidAndNothingIsWrittenUntilItIs() {
+    void reportsBlockersAndWritesNothing() {
         repmgr.query(PRIMARY, "UPDATE repmgr.nodes SET type = 'standby' WHERE node_id = 1 RETURNING 1");
         Pgbaton.Ended ended = pgbaton.prepare(PRIMARY);
         repmgr.query(PRIMARY, "UPDATE repmgr.nodes SET type = 'primary' WHERE node_id = 1 RETURNING 1");
@@ -87,7 +87,7 @@ class AdoptionTest {
 
     @Test
     @Order(3)
-    void eachNodeGetsAnAgentConfAndCanGiveItBack() throws IOException {
+    void writesAgentConfForEachNodeAndUndoesIt() throws IOException {
         for (int node : NODES) {
             assertThat(pgbaton.prepare(node)).extracting(Pgbaton.Ended::status).isEqualTo(0);
             assertThat(pgbaton.agentConf(node)).exists();
@@ -107,7 +107,7 @@ class AdoptionTest {
 
     @Test
     @Order(4)
-    void anAgentRefusesAServerThatRepmgrdManages() throws IOException {
+    void agentRefusesServerManagedByRepmgrd() throws IOException {
         for (int node : NODES) {
             pgbaton.prepare(node);
             pgbaton.giveStateDirectory(node);
@@ -121,12 +121,12 @@ class AdoptionTest {
 
     @Test
     @Order(5)
-    void agentsThatWatchTouchNothingAndCanBeTakenBack() throws IOException {
+    void observingAgentsChangeNothingAndCanBeRemoved() throws IOException {
         pgbaton.startServices();
         List<String> settings = autoConfs();
         NODES.forEach(repmgr::stopRepmgrd);
         List<ProcessId> guards = NODES.stream().map(pgbaton::startAgent).toList();
-        await("agents that are heard")
+        await("agent heartbeats")
                 .atMost(PATIENCE)
                 .untilAsserted(() -> assertThat(pgbaton.pgbaton(
                                 "primary", "register", "--cluster", "orders", "--node-id", "1", "--dry-run"))
@@ -134,7 +134,7 @@ class AdoptionTest {
         assertThat(pgbaton.adopt(PRIMARY, "--undo").output()).contains("the agent of this node runs");
 
         guards.forEach(guard -> Signal.TERM.sendTo(guard.pid()));
-        await("the end of the guards")
+        await("the guards to exit")
                 .atMost(PATIENCE)
                 .until(() -> guards.stream().noneMatch(ProcessId::isAlive));
         for (int node : NODES) {
@@ -149,25 +149,25 @@ class AdoptionTest {
 
     @Test
     @Order(6)
-    void repmgrFailsOverAsBefore() {
+    void repmgrStillFailsOverAfterUndo() {
         NODES.forEach(repmgr::startRepmgrd);
         repmgr.kill(PRIMARY);
-        await("a primary by repmgrd")
+        await("a promotion by repmgrd")
                 .atMost(PATIENCE)
                 .ignoreExceptions()
                 .until(() -> repmgr.query(STANDBY, "SELECT pg_is_in_recovery()").equals("f"));
-        await("its record")
+        await("the update of repmgr.nodes")
                 .atMost(PATIENCE)
                 .until(() -> repmgr.query(STANDBY, "SELECT type FROM repmgr.nodes WHERE node_id = 2")
                         .equals("primary"));
         repmgr.rejoin(PRIMARY, STANDBY);
 
-        await("the old primary as its standby").atMost(PATIENCE).until(() -> streams(STANDBY));
+        await("the old primary to stream").atMost(PATIENCE).until(() -> streams(STANDBY));
     }
 
     @Test
     @Order(7)
-    void theClusterIsRegisteredWithoutRestartingPostgres() throws IOException {
+    void registersClusterWithoutRestartingPostgres() throws IOException {
         started = repmgr.startTimes(NODES);
         for (int node : NODES) {
             Pgbaton.Ended prepared = pgbaton.prepare(node);
@@ -184,7 +184,7 @@ class AdoptionTest {
 
         assertThat(finished.status()).as(finished.output()).isZero();
         assertThat(finished.output()).contains("node 2 is primary of orders", "orders is pgbaton's: 3 members");
-        await("a cluster that is well")
+        await("a healthy cluster")
                 .atMost(PATIENCE)
                 .untilAsserted(() -> assertThat(pgbaton.pgbaton("cluster", "show", "orders"))
                         .extracting(Pgbaton.Ended::status)
@@ -194,7 +194,7 @@ class AdoptionTest {
 
     @Test
     @Order(8)
-    void finishingAgainIsASuccessAndUndoingIsTooLate() {
+    void finishIsIdempotentAndUndoIsRefusedAfterward() {
         assertThat(pgbaton.adopt(STANDBY, "--finish").status()).isZero();
         assertThat(pgbaton.adopt(STANDBY, "--undo").status()).isEqualTo(1);
         assertThat(pgbaton.agentConf(STANDBY)).exists();
@@ -202,14 +202,14 @@ class AdoptionTest {
 
     @Test
     @Order(9)
-    void itFailsOverAsPgbatonDoes() {
+    void adoptedClusterFailsOver() {
         repmgr.kill(STANDBY);
 
         await("a new primary")
                 .atMost(PATIENCE)
                 .ignoreExceptions()
                 .until(() -> repmgr.query(PRIMARY, "SELECT pg_is_in_recovery()").equals("f"));
-        await("the old primary as its standby").atMost(PATIENCE).until(() -> streams(PRIMARY));
+        await("the old primary to stream").atMost(PATIENCE).until(() -> streams(PRIMARY));
     }
 
     private static boolean streams(int upstream) {

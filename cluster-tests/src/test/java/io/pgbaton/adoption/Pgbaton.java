@@ -19,8 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/// What a user unpacks, on the one host that is every host of a [RepmgrCluster]: two services, and an agent for each
-/// node.
+/// An unpacked distribution on the single host of a [RepmgrCluster]. It runs two services and one agent per node.
 final class Pgbaton implements AutoCloseable {
 
     private static final Path DISTRIBUTION =
@@ -39,7 +38,7 @@ final class Pgbaton implements AutoCloseable {
         this.repmgr = repmgr;
         this.broker = broker;
         this.home = repmgr.folder().resolve("pgbaton");
-        // the servers' user cannot reach every place where a repository may be
+        // the servers' OS user may be unable to read the repository
         ExternalCommand.run(PATIENCE, List.of("cp", "-r", unpacked().toString(), home.toString()));
     }
 
@@ -71,7 +70,7 @@ final class Pgbaton implements AutoCloseable {
         return pgbaton(words.toArray(String[]::new));
     }
 
-    /// As `adopt` is typed on the node's own host.
+    /// Runs `adopt` as an operator would on the node's host.
     Ended prepare(int node, String... options) {
         List<String> words = new ArrayList<>(List.of("--cluster", "orders", "--bus", broker.bootstrapServers()));
         words.addAll(List.of("--http-listen", "127.0.0.1:" + agents.get(node)));
@@ -90,7 +89,7 @@ final class Pgbaton implements AutoCloseable {
         return new Ended(ended.status(), ended.output());
     }
 
-    /// Several agents on one host need a state directory each.
+    /// Agents that share a host need separate state directories.
     void giveStateDirectory(int node) throws IOException {
         Files.writeString(agentConf(node), "state_directory='" + state(node) + "'\n", StandardOpenOption.APPEND);
     }
@@ -149,7 +148,7 @@ final class Pgbaton implements AutoCloseable {
         });
     }
 
-    /// The services and agents go with the cluster's folder.
+    /// The services and agents are killed when the [RepmgrCluster] is closed.
     @Override
     public void close() {
         history.close();

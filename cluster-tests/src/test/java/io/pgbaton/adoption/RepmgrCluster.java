@@ -30,8 +30,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/// Primary (1), standby (2) and witness (3), made by the commands of the repmgr package as a person types them, with a
-/// repmgrd beside each.
+/// A primary (1), a standby (2) and a witness (3), created with repmgr's own commands. Each node runs repmgrd.
 final class RepmgrCluster implements AutoCloseable {
 
     static final int PRIMARY = 1;
@@ -49,7 +48,7 @@ final class RepmgrCluster implements AutoCloseable {
             IntStream.rangeClosed(0, 3).mapToObj(_ -> FreePort.next()).toList();
 
     RepmgrCluster() throws IOException {
-        // the servers' user cannot reach every temporary folder
+        // the servers' OS user may be unable to read the default temporary directory
         folder = Files.createTempDirectory(Path.of("/var/tmp"), "pgbaton-adopt-");
         Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxr-xr-x"));
         user.own(folder);
@@ -118,7 +117,7 @@ final class RepmgrCluster implements AutoCloseable {
                 Map.of(),
                 folder.resolve("repmgrd.log"));
         daemons.put(node, repmgrd.start(user));
-        await("a repmgrd").atMost(PATIENCE).ignoreExceptions().until(() -> repmgrdRuns(node));
+        await("repmgrd to start").atMost(PATIENCE).ignoreExceptions().until(() -> repmgrdRuns(node));
     }
 
     boolean repmgrdRuns(int node) {
@@ -128,17 +127,17 @@ final class RepmgrCluster implements AutoCloseable {
 
     void stopRepmgrd(int node) {
         Optional.ofNullable(daemons.remove(node)).ifPresent(daemon -> Signal.TERM.sendTo(daemon.pid()));
-        await("the end of a repmgrd").atMost(PATIENCE).until(() -> !repmgrdRuns(node));
+        await("repmgrd to stop").atMost(PATIENCE).until(() -> !repmgrdRuns(node));
     }
 
-    /// The moment at which each node's postmaster was started.
+    /// Returns the start time of each node's postmaster.
     List<String> startTimes(List<Integer> nodes) {
         return nodes.stream()
                 .map(node -> query(node, "SELECT pg_postmaster_start_time()"))
                 .toList();
     }
 
-    /// Brings a killed primary back as a standby of `primary`, as repmgr's manual has it.
+    /// Rejoins a killed primary as a standby of `primary`, following repmgr's manual.
     void rejoin(int node, int primary) {
         repmgr(
                 node,
@@ -260,10 +259,10 @@ final class RepmgrCluster implements AutoCloseable {
         user.own(file);
     }
 
-    /// Ends and removes everything, in whatever state it is.
+    /// Kills all processes and deletes all files, in any state.
     @Override
     public void close() {
-        await("the end of everything").atMost(PATIENCE).until(() -> {
+        await("all processes to exit").atMost(PATIENCE).until(() -> {
             Signal.KILL.sendTo(processes());
             NODES.forEach(this::kill);
             return processes().isEmpty()
@@ -274,7 +273,7 @@ final class RepmgrCluster implements AutoCloseable {
         Folders.delete(folder);
     }
 
-    /// Everything whose command line names the folder: repmgrd, guards, agents, services.
+    /// Returns the processes whose command line contains the directory: repmgrd, guards, agents and services.
     private List<Long> processes() {
         return ProcessHandle.allProcesses()
                 .filter(process -> process.info()

@@ -1,4 +1,4 @@
-/// A cluster made with the real repmgr, taken over while it runs.
+/// Tests the adoption of a running repmgr cluster.
 @NullMarked
 package io.pgbaton.adoption;
 

@@ -12,13 +12,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/// The schemas promise names in an event's data. One that is changed where the event is made must not stay there.
+/// Every data field that the event schemas declare must still be written by some component.
 class EventFactsTest {
 
     private static final Pattern NAME = Pattern.compile("\"(\\w+)\"");
 
     @Test
-    void everyNameIsWrittenByAPart() throws IOException {
+    void everyDeclaredFieldIsWritten() throws IOException {
         Set<String> written = new HashSet<>();
         for (String module : Set.of(
                 "authority",
@@ -36,7 +36,7 @@ class EventFactsTest {
             }
         }
 
-        // those of a failover's phases are put together
+        // the names of failover phase fields are built by appending _ms
         assertThat(Stream.of(EventFact.values()).map(EventFact::wireName))
                 .allSatisfy(name -> assertThat(written.contains(name) || written.contains(name.replace("_ms", "")))
                         .as(name)

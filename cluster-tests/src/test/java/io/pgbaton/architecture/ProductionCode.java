@@ -11,8 +11,8 @@ import java.nio.file.Path;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// The compiled main code of every module, where the build left it: reading it as files keeps six programs'
-/// libraries off one class path.
+/// Locates the compiled main classes of every module. Reading them as files keeps the libraries of six programs off
+/// a single class path.
 final class ProductionCode implements LocationProvider {
 
     private static final Path ROOT = Path.of("..");

@@ -9,12 +9,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// What a service answers. Each parameter of its path is `x1`.
+/// An HTTP route of a service. Each path parameter is replaced with `x1`.
 public record Route(String method, String path) {
 
     private static final String REST = "jakarta.ws.rs.";
 
-    /// Those that the classes of these modules declare.
+    /// Returns the routes that these modules declare.
     public static List<Route> allOf(String... modules) {
         List<Path> classes = Stream.of(modules)
                 .map(module -> Path.of("..", module, "target", "classes"))

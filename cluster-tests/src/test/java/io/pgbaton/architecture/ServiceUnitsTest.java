@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// What systemd keeps from each program, and each program from the others.
+/// Tests the systemd hardening that isolates each program from the system and from the other programs.
 class ServiceUnitsTest {
 
     private static List<String> unit(String name) throws IOException {
@@ -19,7 +19,7 @@ class ServiceUnitsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"failover", "monitor", "notifier"})
-    void eachServiceHasAUserAndTemporaryFilesOfItsOwn(String service) throws IOException {
+    void eachServiceHasDedicatedUserAndPrivateTmp(String service) throws IOException {
         assertThat(unit("pgbaton-" + service))
                 .contains("User=pgbaton-" + service, "Group=pgbaton-" + service, "PrivateTmp=true", "UMask=0077")
                 .contains("NoNewPrivileges=true", "CapabilityBoundingSet=", "ProtectSystem=strict", "LimitCORE=0");
@@ -27,12 +27,12 @@ class ServiceUnitsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"monitor", "notifier"})
-    void theAuthorityIsOutOfReachOfWhoDoesNotIssue(String service) throws IOException {
+    void caIsInaccessibleToServicesThatDoNotIssue(String service) throws IOException {
         assertThat(unit("pgbaton-" + service)).contains("InaccessiblePaths=-/etc/pgbaton/security/authority");
     }
 
     @Test
-    void anAgentHasNoRightsBeyondItsUsers() throws IOException {
+    void agentHasNoPrivilegesBeyondItsUser() throws IOException {
         assertThat(unit("pgbaton-agent"))
                 .contains("User=postgres", "StateDirectoryMode=0700", "UMask=0077", "NoNewPrivileges=true")
                 .contains("CapabilityBoundingSet=", "RestrictSUIDSGID=true", "LockPersonality=true");

@@ -17,7 +17,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/// A part that tells what it has no right to tell is heard by nobody (rule D3).
+/// Consumers drop an event whose sender is not permitted to publish it (rule D3).
 class SpeakingRightsTest {
 
     private static final Identity NODE = new Identity.Node("prod", new ClusterId("orders"), new NodeId(1));
@@ -40,12 +40,12 @@ class SpeakingRightsTest {
     }
 
     @Test
-    void whateverAnAgentTellsItMayTell() {
+    void agentMayPublishEveryEventItEmits() {
         assertThat(toldByAgents()).hasSizeGreaterThan(10).allMatch(kind -> mayTell(NODE, kind));
     }
 
     @Test
-    void noAgentTellsWhatOthersDecide() {
+    void agentMayNotPublishEventsOfServices() {
         assertThat(Set.of(
                         EventKind.FAILOVER_STARTED,
                         EventKind.FAILOVER_PROMOTE,

@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/// The threat model names tests that there are, for each finding.
+/// Every finding in the threat model must name an existing test.
 class ThreatModelTest {
 
     private static final Pattern TEST = Pattern.compile("`(\\w+Test)`");
@@ -28,7 +28,7 @@ class ThreatModelTest {
     }
 
     @Test
-    void eachFindingHasATestThatIsThere() throws IOException {
+    void everyFindingNamesExistingTest() throws IOException {
         List<String> rows = Files.readAllLines(Path.of("..", "docs", "threat-model.md")).stream()
                 .filter(line -> line.matches("\\| [CHML]\\d.*"))
                 .toList();

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/// `./bench chaos` with the short times, in a process of its own: it moves threads into other network namespaces.
+/// Runs `./bench chaos --short` in a separate process, because it moves threads into other network namespaces.
 final class ChaosProcess {
 
     private static final Path REPOSITORY = Path.of("..").toAbsolutePath().normalize();
@@ -21,7 +21,7 @@ final class ChaosProcess {
 
     private ChaosProcess() {}
 
-    /// The outcome of each scenario, by its name.
+    /// Returns the outcome of each scenario by name.
     static Map<String, JsonNode> play(List<String> scenes, String... options) throws IOException, InterruptedException {
         Path output = Files.createTempFile("chaos", ".json");
         Path errors = Files.createTempFile("chaos", ".err");
@@ -31,7 +31,7 @@ final class ChaosProcess {
                 .start();
         try {
             assertThat(process.waitFor(PATIENCE_MINUTES, TimeUnit.MINUTES))
-                    .as("the scenes end: " + Files.readString(errors))
+                    .as("the scenarios finish in time: " + Files.readString(errors))
                     .isTrue();
         } finally {
             process.destroy();

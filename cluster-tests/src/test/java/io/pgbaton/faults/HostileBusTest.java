@@ -12,12 +12,12 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 
-/// A secured fleet, and everybody who gets at its bus or would like to: the short form of what `./bench chaos`
-/// plays. And its keys are replaced while clients write. All on one fleet, which needs no root.
+/// Runs the short `./bench chaos` scenarios in which unauthorized clients write to a secured fleet's Kafka, and
+/// those in which keys are rotated under load. They share one fleet and need no root privileges.
 class HostileBusTest {
 
-    private static final List<String> IN_VAIN = List.of("forged-records", "replayed-records");
-    private static final List<String> HINDERING = List.of("hindered-failover", "lying-node");
+    private static final List<String> FORGERIES = List.of("forged-records", "replayed-records");
+    private static final List<String> COMPROMISED_HOSTS = List.of("hindered-failover", "lying-node");
     private static final List<String> ROTATIONS = List.of("keys-replaced", "authority-replaced", "password-replaced");
 
     private static Map<String, JsonNode> outcomes = Map.of();
@@ -25,30 +25,30 @@ class HostileBusTest {
     @BeforeAll
     static void playTheScenes() throws IOException, InterruptedException {
         outcomes = ChaosProcess.play(
-                Stream.of(IN_VAIN, HINDERING, ROTATIONS).flatMap(List::stream).toList(), "--agent", "lease=10s");
+                Stream.of(FORGERIES, COMPROMISED_HOSTS, ROTATIONS).flatMap(List::stream).toList(), "--agent", "lease=10s");
     }
 
     @ParameterizedTest
-    @FieldSource("IN_VAIN")
-    void nothingComesOfWhatOthersSign(String scene) {
+    @FieldSource("FORGERIES")
+    void forgedAndReplayedRecordsCauseNoFailover(String scene) {
         assertThat(played(scene).get("handovers").asInt()).isZero();
     }
 
     @ParameterizedTest
-    @FieldSource("HINDERING")
-    void whoHasAHostHarmsThatHostAlone(String scene) {
+    @FieldSource("COMPROMISED_HOSTS")
+    void compromisedHostAffectsOnlyItself(String scene) {
         assertThat(played(scene).get("handovers").asInt()).isLessThanOrEqualTo(1);
     }
 
     @ParameterizedTest
     @FieldSource("ROTATIONS")
-    void keysAreReplacedAndClientsDoNotNotice(String scene) {
+    void keyRotationDoesNotAffectClients(String scene) {
         JsonNode figures = played(scene);
         assertThat(figures.get("handovers").asInt()).isZero();
         assertThat(figures.get("lost").asLong()).isZero();
     }
 
-    /// What the clients saw, once nothing about it is broken.
+    /// Asserts that the scenario met its expectations, and returns the clients' figures.
     private static JsonNode played(String scene) {
         assertThat(outcomes).containsKey(scene);
         JsonNode outcome = Objects.requireNonNull(outcomes.get(scene));

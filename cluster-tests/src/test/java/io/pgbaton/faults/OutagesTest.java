@@ -23,7 +23,7 @@ class OutagesTest {
                 "primary-host-lost,zone-cut-off,primary-zone-killed,primary-zone-cut-off,broker-frozen,rolling-broker-restart,kafka-down",
                 "kafka-data-lost,kafka-data-lost-restart,backend-killed-twice,lag-limit-forgotten,power-loss"
             })
-    void everyClusterMeetsTheExpectations(String group) throws IOException, InterruptedException {
+    void everyClusterMeetsExpectations(String group) throws IOException, InterruptedException {
         String missing = Requirements.missing().orElse("");
         assumeTrue(missing.isEmpty(), missing);
         List<String> scenarios = List.of(group.split(",", -1));

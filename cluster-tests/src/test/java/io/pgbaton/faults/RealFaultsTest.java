@@ -14,11 +14,11 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Real faults on real servers, each on a host of its own: a representative part of `./bench chaos`, with the short
-/// times. What clients saw must hold on any machine; how long it took is for the bench.
+/// Runs a representative subset of `./bench chaos --short` with real servers on separate hosts. It checks what
+/// clients observe, which must hold on any machine. Only the benchmark checks durations.
 class RealFaultsTest {
 
-    /// Every scenario of this class but one, played by one run on one fleet.
+    /// The scenarios that share one fleet, which are all except `agent-killed`.
     private static final List<String> SCENES = List.of(
             "postmaster-killed",
             "host-gone",
@@ -35,14 +35,14 @@ class RealFaultsTest {
         String missing = Requirements.missing().orElse("");
         assumeTrue(missing.isEmpty(), missing);
         OUTCOMES.putAll(ChaosProcess.play(SCENES));
-        // V2 holds while the guard brings the agent back within the lease: how soon that is on a machine that does
-        // nothing else is for ./bench failover, and here something else may be going on
+        // Rule V2 holds only if the guard restarts the agent within the lease. A busy test machine needs a longer
+        // lease; ./bench failover measures the restart time on an idle one.
         OUTCOMES.putAll(ChaosProcess.play(List.of("agent-killed"), "--agent", "lease=10s"));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"postmaster-killed", "host-gone", "service-killed-freezing", "decisions-lost", "poison"})
-    void anotherServerTakesOverAndNeverAreTwoWritable(String scene) {
+    void failsOverWithoutSplitBrain(String scene) {
         JsonNode figures = played(scene);
 
         assertThat(figures.get("handovers").asInt()).isEqualTo(1);
@@ -50,14 +50,14 @@ class RealFaultsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"agent-killed", "kafka-gone", "decisions-replayed"})
-    void nobodyTakesOverAndTheClientLosesNothing(String scene) {
+    void causesNoFailoverAndLosesNoCommit(String scene) {
         JsonNode figures = played(scene);
 
         assertThat(figures.get("handovers").asInt()).isZero();
         assertThat(figures.get("lost").asLong()).isZero();
     }
 
-    /// What the clients saw, once nothing about it is broken.
+    /// Asserts that the scenario met its expectations, and returns the clients' figures.
     private static JsonNode played(String scene) {
         assertThat(OUTCOMES).containsKey(scene);
         JsonNode outcome = Objects.requireNonNull(OUTCOMES.get(scene));

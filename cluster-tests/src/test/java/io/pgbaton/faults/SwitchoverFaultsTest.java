@@ -14,20 +14,20 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 
-/// A switchover of which one step fails: a representative part of `./bench switchover --faults`. That the console's
-/// exit status fits who is primary then is looked at by each scenario itself.
+/// Runs a representative subset of `./bench switchover --faults`, in which one step of a switchover fails. Each
+/// scenario also checks that the CLI's exit status matches the resulting primary.
 class SwitchoverFaultsTest {
 
     private static final List<String> BACK = List.of("switchover-pooler-busy");
 
-    /// Only another server can accept writes.
+    /// Scenarios in which only another server can become the primary.
     private static final List<String> FORWARD = List.of(
             "switchover-stopping-host-gone",
             "switchover-electing-old-primary-gone",
             "switchover-returning-agent-killed");
 
-    /// Forward or back, as the race with the fault ends: the old primary, too, may be chosen when the target is not
-    /// there in time.
+    /// Scenarios whose result depends on a race with the fault. The old primary may be chosen if the target is
+    /// late.
     private static final List<String> EITHER = List.of(
             "switchover-pooler-killed",
             "switchover-stopping-agent-killed",
@@ -57,7 +57,7 @@ class SwitchoverFaultsTest {
 
     @ParameterizedTest
     @FieldSource("BACK")
-    void thePrimaryGoesOnAndTheConsoleSaysWhy(String scene) {
+    void primaryStaysAndCliReportsCause(String scene) {
         JsonNode outcome = played(scene);
 
         assertThat(outcome.get("figures").get("handovers").asInt()).isZero();
@@ -66,7 +66,7 @@ class SwitchoverFaultsTest {
 
     @ParameterizedTest
     @FieldSource("FORWARD")
-    void anotherServerTakesOverAndTheConsoleSaysWhich(String scene) {
+    void anotherServerTakesOverAndCliReportsIt(String scene) {
         JsonNode outcome = played(scene);
 
         assertThat(outcome.get("figures").get("handovers").asInt()).isEqualTo(1);
@@ -75,7 +75,7 @@ class SwitchoverFaultsTest {
 
     @ParameterizedTest
     @FieldSource("EITHER")
-    void theConsoleSaysWhichServerIsPrimary(String scene) {
+    void cliReportsResultingPrimary(String scene) {
         JsonNode outcome = played(scene);
 
         boolean back = outcome.get("figures").get("handovers").asInt() == 0;
@@ -86,7 +86,7 @@ class SwitchoverFaultsTest {
         return outcome.get("notes").get(0).asText();
     }
 
-    /// Once nothing about it is broken: one primary in the end, and never two.
+    /// Asserts that the scenario ended with one primary and never had two, and returns its outcome.
     private static JsonNode played(String scene) {
         assertThat(outcomes).containsKey(scene);
         JsonNode outcome = Objects.requireNonNull(outcomes.get(scene));

@@ -15,7 +15,7 @@ class ZoneLossTest {
 
     /// Kafka needs at least 7 s to fence the lost broker, so a lease of 6 s survives only through the grace period.
     @Test
-    void primariesKeepRunningWhenABrokerAServiceAndAStandbyFailTogether() throws IOException, InterruptedException {
+    void primariesKeepRunningWhenBrokerServiceAndStandbyFailTogether() throws IOException, InterruptedException {
         String missing = Requirements.missing().orElse("");
         assumeTrue(missing.isEmpty(), missing);
 

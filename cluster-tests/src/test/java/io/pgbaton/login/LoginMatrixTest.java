@@ -22,11 +22,12 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/// Role, route and cluster at the failover service and the notifier; the monitor's are in its `AccessMatrixTest`.
+/// Tests every combination of role, route and cluster on the failover service and the notifier. The monitor has its
+/// own `AccessMatrixTest`.
 ///
-/// The letters of a row are for who has not logged in, then viewer, operator and admin of `orders-*`, then the same
-/// three of all. A: let in (what he names need not exist), L: login needed, R: refused, H: not there for him, C: let in
-/// only by a certificate.
+/// The seven letters of a row are for an anonymous caller, then the viewer, operator and admin of `orders-*`, then
+/// the same roles for all clusters. A: allowed (the resource need not exist), L: login required, R: refused, H:
+/// hidden, C: allowed only with a certificate.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class LoginMatrixTest {
 
@@ -127,7 +128,7 @@ class LoginMatrixTest {
         return new Row("POST", target, "{}", letters);
     }
 
-    /// What anything would do, an operator may ask.
+    /// An operator may request a dry run of any action.
     private static Stream<Row> asked(String wish, String ofOrders, String ofBilling) {
         return Stream.of(
                 request("orders-eu", wish, false, ofOrders),
@@ -160,7 +161,7 @@ class LoginMatrixTest {
 
     @ParameterizedTest
     @EnumSource
-    void everybodyGetsWhatHisRoleIsWorthAndNothingElse(Proof proof) throws Exception {
+    void eachRoleGetsExactlyItsPermissions(Proof proof) throws Exception {
         List<Caller> callers = new ArrayList<>(List.of(services.stranger()));
         for (boolean ofAll : List.of(false, true)) {
             for (AccessRole role : List.of(AccessRole.VIEWER, AccessRole.OPERATOR, AccessRole.ADMIN)) {
@@ -192,7 +193,8 @@ class LoginMatrixTest {
         return answers;
     }
 
-    /// A resource has refusals of its own, such as for a signature that is missing: who hears those was let in.
+    /// A resource can reject a request itself, for example for a missing signature. The caller then passed the
+    /// access check.
     private static String letter(HttpResponse<String> answer) {
         return switch (answer.statusCode()) {
             case 401 -> answer.body().contains("log in first") ? "L" : "A";
@@ -203,7 +205,7 @@ class LoginMatrixTest {
     }
 
     @Test
-    void everyRouteAndEveryWishHasItsRow() {
+    void matrixCoversEveryRouteAndRequestType() {
         assertThat(FAILOVER).map(Row::route).containsAll(Route.allOf("failover-service"));
         assertThat(NOTIFIER).map(Row::route).containsAll(Route.allOf("notifier-service"));
         assertThat(Stream.of(OPERATORS_WISHES, ADMINS_WISHES, List.of(LABEL))

@@ -38,21 +38,22 @@ import java.util.Optional;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 
-/// Services of the distribution with TLS and a login, on a bus and a database of their own, and people who call them.
+/// Runs the distribution's services with TLS and authentication on a dedicated broker and database, and creates
+/// callers for them.
 final class SecuredServices implements AutoCloseable {
 
     private static final String FLEET = "test";
     private static final Duration LIFE = Duration.ofHours(1);
     private static final Duration PATIENCE = Duration.ofMinutes(3);
 
-    /// How somebody shows who he is.
+    /// An authentication method.
     enum Proof {
         TOKEN,
         CERTIFICATE,
         PROVIDER
     }
 
-    /// `token` is empty for who shows a certificate, or nothing.
+    /// `token` is empty for a caller that is anonymous or presents a certificate.
     record Caller(HttpClient client, Optional<String> token) {
 
         HttpResponse<String> ask(String method, URI uri, String body) throws IOException, InterruptedException {
@@ -77,7 +78,7 @@ final class SecuredServices implements AutoCloseable {
         KafkaTopics.createAll(broker, 1);
     }
 
-    /// Its address, when it is ready.
+    /// Starts the failover service and returns its address once it is ready.
     URI failover() throws IOException, GeneralSecurityException {
         return start(
                 Identity.Kind.FAILOVER,
@@ -85,7 +86,7 @@ final class SecuredServices implements AutoCloseable {
                 Map.of("pgbaton.security.authority", folder.resolve("authority").toString()));
     }
 
-    /// Its address, when it is ready.
+    /// Starts the notifier and returns its address once it is ready.
     URI notifier() throws IOException, GeneralSecurityException {
         Path subscriptions = Files.writeString(folder.resolve("subscriptions.yaml"), "subscriptions: []\n");
         return start(
@@ -151,7 +152,7 @@ final class SecuredServices implements AutoCloseable {
         return new Caller(client(tls), Optional.empty());
     }
 
-    /// Somebody who has `role` for `orders-*`, or for all clusters.
+    /// Returns a caller that has `role` for `orders-*` or for all clusters.
     Caller person(Proof proof, AccessRole role, boolean ofAll) throws IOException, GeneralSecurityException {
         String name = role.word() + (ofAll ? "-of-all" : "-of-orders");
         String clusters = ofAll ? "*" : "orders-*";

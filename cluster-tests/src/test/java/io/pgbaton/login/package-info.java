@@ -1,4 +1,4 @@
-/// Who gets what of the services as they are shipped, by each way to log in.
+/// Tests the authorization of the shipped services with each authentication method.
 @NullMarked
 package io.pgbaton.login;
 

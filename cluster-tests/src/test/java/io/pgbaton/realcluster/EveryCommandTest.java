@@ -29,8 +29,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// The command line on a real cluster of three: every command, every dry run, and every refusal that a well cluster
-/// can give, with its exit code. In this order, since one thing leads to the next.
+/// Runs the CLI against a real cluster of three nodes: every command, every dry run, and every refusal that a
+/// healthy cluster can produce, with its exit code. The tests are ordered because each builds on the previous
+/// state.
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class EveryCommandTest {
 
@@ -46,7 +47,7 @@ class EveryCommandTest {
         }
     }
 
-    /// As a service manager does: the stop ends when the guard has ended.
+    /// Like a service manager's, the stop command returns when the guard has exited.
     private static String services(int node) throws IOException {
         Path guard = sandbox.agentState(node).resolve("guard.pid");
         String stop = "pid=$(sed -n s/^pid=//p " + guard + "); kill $pid; while kill -0 $pid; do sleep 0.1; done";
@@ -138,24 +139,24 @@ class EveryCommandTest {
                 "node check --node-id 3 --repmgrd",
                 "node service --list-actions",
             })
-    void whatShowsSomethingSaysItOfAWellCluster(String command) throws IOException, InterruptedException {
+    void readOnlyCommandSucceedsOnHealthyCluster(String command) throws IOException, InterruptedException {
         assertThat(succeeds(command).output()).isNotBlank();
     }
 
     @Test
     @Order(2)
-    void csvHasRepmgrsColumns() throws IOException, InterruptedException {
+    void csvHasRepmgrColumns() throws IOException, InterruptedException {
         assertThat(succeeds("cluster show --csv").output()).isEqualTo("1,0,0\n2,0,1\n3,0,1\n");
         assertThat(succeeds("cluster matrix --csv").output()).hasLineCount(9).startsWith("1,1,0\n1,2,0\n");
         assertThat(succeeds("cluster event --csv --limit 1").output())
                 .matches("\\d,n?\\d?,[a-z_]+,[tf],\\d{4}-\\d\\d-\\d\\d \\d\\d:\\d\\d:\\d\\d\n");
     }
 
-    /// Of the failover service, the monitor and the notifier.
+    /// The values are the port offsets of the failover service, the monitor and the notifier.
     @ParameterizedTest
     @Order(2)
     @ValueSource(ints = {41, 42, 43})
-    void whatMetricsAreIsPlainTextUnlessOpenMetricsAreAskedFor(int service) throws IOException, InterruptedException {
+    void servesPlainTextMetricsUnlessOpenMetricsIsRequested(int service) throws IOException, InterruptedException {
         HttpResponse<String> plain = sandbox.metrics(service, "*/*");
         HttpResponse<String> open = sandbox.metrics(service, "application/openmetrics-text;version=1.0.0,*/*;q=0.1");
 
@@ -170,7 +171,7 @@ class EveryCommandTest {
     @ParameterizedTest
     @Order(2)
     @ValueSource(ints = {41, 42, 43})
-    void aPageOfAnotherSiteMovesNothing(int service) throws IOException, InterruptedException {
+    void rejectsCrossOriginRequest(int service) throws IOException, InterruptedException {
         String switchover = "{\"by\":\"a page\",\"wish\":{\"type\":\"switchover\"}}";
 
         HttpResponse<String> answer =
@@ -197,7 +198,7 @@ class EveryCommandTest {
                 "cluster label team=payments --dry-run",
                 "cluster cleanup --keep-history 7 --dry-run",
             })
-    void aDryRunSaysWhatWouldHappenAndNothingHappens(String command) throws IOException, InterruptedException {
+    void dryRunPrintsPlanAndChangesNothing(String command) throws IOException, InterruptedException {
         JsonNode before = view();
 
         assertThat(succeeds(command).output()).endsWith("dry run: nothing was changed\n");
@@ -205,7 +206,7 @@ class EveryCommandTest {
         assertThat(view().get("version")).isEqualTo(before.get("version"));
     }
 
-    /// Each precondition that a well cluster does not meet: said in one line, with repmgr's code, tried and really.
+    /// Each unmet precondition is reported in one line with repmgr's exit code, with and without `--dry-run`.
     @ParameterizedTest
     @Order(4)
     @CsvSource(delimiter = '|', textBlock = """
@@ -241,7 +242,7 @@ class EveryCommandTest {
         cluster acknowledge                                     | 1  | there is no failover to acknowledge
         cluster accept-loss                                     | 1  | primary n1 is not lost
         """)
-    void whatCannotBeIsRefusedInOneLineAndChangesNothing(String command, int code, String line)
+    void refusesInvalidCommandInOneLine(String command, int code, String line)
             throws IOException, InterruptedException {
         JsonNode before = view();
 
@@ -256,7 +257,7 @@ class EveryCommandTest {
 
     @Test
     @Order(5)
-    void aPauseHoldsUntilItIsTakenBack() throws IOException, InterruptedException {
+    void pauseLastsUntilUnpause() throws IOException, InterruptedException {
         assertThat(succeeds("service pause --for 2h --reason test").output()).contains("is paused until ");
         assertThat(succeeds("service status").output()).contains("paused by ", "test");
         assertThat(succeeds("daemon unpause").output()).contains("automatic failover of orders is on again");
@@ -264,7 +265,7 @@ class EveryCommandTest {
 
     @Test
     @Order(6)
-    void aStandbyFollowsAnotherOneAndWhoFeedsItIsTakenOutByForceOnly() throws IOException, InterruptedException {
+    void cascadesStandbyAndRefusesToUnregisterItsUpstream() throws IOException, InterruptedException {
         succeeds("standby follow --node-id 3 --upstream-node-id 2");
         await().atMost(PATIENCE)
                 .untilAsserted(() ->
@@ -282,7 +283,7 @@ class EveryCommandTest {
 
     @Test
     @Order(7)
-    void aServerIsServed() throws IOException, InterruptedException {
+    void runsServiceActions() throws IOException, InterruptedException {
         succeeds("node service --action=checkpoint --node-id 1");
         succeeds("node service --action=reload --node-name n1");
         succeeds("node service --action=restart --checkpoint --node-id 3");
@@ -301,7 +302,7 @@ class EveryCommandTest {
 
     @Test
     @Order(8)
-    void aStandbyIsTakenOutAndLetInAgain() throws IOException, InterruptedException {
+    void unregistersAndRegistersStandby() throws IOException, InterruptedException {
         succeeds("standby unregister --node-name n3");
         assertThat(pgbaton("standby switchover --to 3").errors()).contains("has no node \"3\": it has n1 (1), n2 (2)");
 
@@ -312,7 +313,7 @@ class EveryCommandTest {
 
     @Test
     @Order(9)
-    void theAgentOfThisHostIsStoppedAndStarted() throws IOException, InterruptedException {
+    void stopsAndStartsLocalAgent() throws IOException, InterruptedException {
         String conf = " -f " + sandbox.agentConf(3);
         assertThat(pgbaton("daemon start" + conf).errors()).contains("the agent of node 3 on this host runs already");
         assertThat(succeeds("daemon stop --dry-run" + conf).output()).contains("would run: pid=$(sed");
@@ -340,7 +341,7 @@ class EveryCommandTest {
 
     @Test
     @Order(10)
-    void thePrimarysAgentIsNotStopped() throws IOException, InterruptedException {
+    void refusesToStopAgentOfPrimary() throws IOException, InterruptedException {
         Sandbox.Ended refused = pgbaton("daemon stop -f " + sandbox.agentConf(1));
 
         assertThat(refused.errors()).contains("has the primary", "--force").hasLineCount(1);
@@ -349,7 +350,7 @@ class EveryCommandTest {
 
     @Test
     @Order(11)
-    void aSwitchoverIsPlannedTakenBackAndDone() throws IOException, InterruptedException {
+    void schedulesCancelsAndRunsSwitchover() throws IOException, InterruptedException {
         succeeds("standby switchover --to n2 --at 2126-11-27T03:00:00Z");
         assertThat(succeeds("service status").output()).contains("2126-11-27");
         succeeds("standby switchover --cancel");
@@ -361,7 +362,7 @@ class EveryCommandTest {
 
     @Test
     @Order(12)
-    void oldSamplesGoFromTheHistoryAndThatIsAnEvent() throws IOException, InterruptedException {
+    void cleanupDeletesSamplesAndEmitsEvent() throws IOException, InterruptedException {
         assertThat(succeeds("cluster cleanup --keep-history 30").output())
                 .isEqualTo("done: 0 samples of orders deleted\n");
         assertThat(succeeds("cluster cleanup --node-id 3 --json")
@@ -374,10 +375,10 @@ class EveryCommandTest {
         assertThat(pgbaton("cluster cleanup --keep-history -1").status()).isEqualTo(1);
     }
 
-    /// Paused, so that nothing happens by itself.
+    /// The cluster is paused, so that no automatic failover starts.
     @Test
     @Order(13)
-    void aLostPrimaryIsReplacedByHandAndComesBack() throws IOException, InterruptedException {
+    void promotesManuallyAndRejoinsLostPrimary() throws IOException, InterruptedException {
         awaitAllWell();
         succeeds("service pause --reason by-hand");
         sandbox.run("kill", "orders/n2", "--what", "host");
@@ -397,10 +398,10 @@ class EveryCommandTest {
         assertThat(succeeds("cluster event --event standby_promote").output()).contains("n3");
     }
 
-    /// What the standbys lack is more than they may: nobody is promoted before somebody says so.
+    /// The standbys exceed the lag limit, so none is promoted until an operator accepts the loss.
     @Test
     @Order(14)
-    void aLossIsAcceptedByHandAndNotBefore() throws IOException, InterruptedException, SQLException {
+    void promotesOnlyAfterLossIsAccepted() throws IOException, InterruptedException, SQLException {
         awaitAllWell();
         for (String standby : List.of("orders/n1", "orders/n2")) {
             sandbox.run("kill", standby, "--what", "host");

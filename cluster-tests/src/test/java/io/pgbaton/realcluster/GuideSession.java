@@ -18,14 +18,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// A shell in which somebody types, in a built checkout that belongs to the user who runs servers. A command that fails
-/// ends it.
+/// An interactive shell in a built checkout that belongs to the servers' OS user. It exits when a command fails.
 final class GuideSession {
 
     private static final Path REPOSITORY = Path.of("..").toAbsolutePath().normalize();
     private static final Duration TO_COPY = Duration.ofMinutes(2);
     private static final Duration PATIENCE = Duration.ofMinutes(6);
-    private static final String DONE = "-- all of it was done --";
+    private static final String DONE = "-- commands finished --";
 
     private final Path checkout;
     private final Path output;
@@ -41,7 +40,7 @@ final class GuideSession {
     }
 
     static GuideSession start(int port) throws IOException {
-        // the servers' user cannot reach every place where a repository may be
+        // the servers' OS user may be unable to read the repository
         Path checkout = Files.createTempDirectory(Path.of("/var/tmp"), "pgbaton-guide-");
         Files.setPosixFilePermissions(checkout, PosixFilePermissions.fromString("rwxr-xr-x"));
         copyBuilt(checkout);
@@ -56,7 +55,7 @@ final class GuideSession {
         return new GuideSession(checkout, shell.start());
     }
 
-    /// Types `lines`, waits until all of them are done or one has failed, and answers what was printed since the start.
+    /// Runs `lines`, waits until they finish or one fails, and returns all output since the start.
     String type(String lines) throws IOException {
         typed++;
         keyboard.write(lines + "\necho '" + DONE + "'\n");
@@ -65,17 +64,17 @@ final class GuideSession {
         return Files.readString(output);
     }
 
-    /// Whether everything that was typed has been done.
+    /// Whether all submitted commands have finished.
     boolean done() throws IOException {
         return Files.readString(output).lines().filter(DONE::equals).count() == typed;
     }
 
-    /// Of the role `pgbaton` on every server of the session.
+    /// Returns the password of the role `pgbaton` on the session's servers.
     String password() throws IOException {
         return Files.readString(checkout.resolve("try").resolve("password")).strip();
     }
 
-    /// Everything that works in the checkout or below it, but for the shell.
+    /// Returns the processes whose working directory is inside the checkout, except the shell.
     List<Long> processes() throws IOException {
         try (Stream<Path> all = Files.list(Path.of("/proc"))) {
             return all.filter(entry ->
@@ -87,7 +86,7 @@ final class GuideSession {
         }
     }
 
-    /// Ends and removes everything, whatever was typed.
+    /// Kills all processes and deletes all files, in any state.
     void close() throws IOException {
         shell.destroyForcibly();
         FleetFolder broker = new FleetFolder(checkout.resolve("try").resolve("kafka"));
@@ -114,7 +113,7 @@ final class GuideSession {
         return checkout.resolveSibling(checkout.getFileName() + ".out");
     }
 
-    /// What a checkout holds for `./sandbox` after it was built, and none of its sources.
+    /// Copies the build output that `./sandbox` needs, without the sources.
     private static void copyBuilt(Path checkout) throws IOException {
         copy(REPOSITORY.resolve("sandbox"), checkout);
         copy(REPOSITORY.resolve("scripts"), checkout);

@@ -17,7 +17,8 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/// Two monitors on one history, each killed again and again: what the bus has, the history has, each once.
+/// Two monitors share a history database and are killed repeatedly. Every sample in Kafka must be stored exactly
+/// once.
 @RealPostgres
 class KilledMonitorsTest {
 
@@ -27,7 +28,7 @@ class KilledMonitorsTest {
     private static final Duration PATIENCE = Duration.ofMinutes(3);
 
     @Test
-    void rowsAreExactWhoeverIsKilledWhen(PostgresServer history) {
+    void storesEachSampleExactlyOnce(PostgresServer history) {
         Installation installation = Installation.find();
         long seed = System.nanoTime();
         Random random = new Random(seed);
@@ -39,7 +40,7 @@ class KilledMonitorsTest {
                 SimulatedFleet fleet = new SimulatedFleet(broker.bootstrapServers(), CLUSTERS);
                 fleet.start();
                 for (int kill = 0; kill < KILLS; kill++) {
-                    // the moment is what is random: nothing to wait for
+                    // sleep for a random time; there is no condition to wait for
                     Deadline.in(Duration.ofMillis(random.nextInt(LONGEST_LIFE_MILLIS)))
                             .await(() -> false);
                     MonitorProcess victim = List.of(one, other).get(random.nextInt(2));

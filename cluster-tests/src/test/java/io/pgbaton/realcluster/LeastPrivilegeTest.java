@@ -23,8 +23,8 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
-/// Three agents whose role has what `primary register --create-roles` gives it, and nothing else: the superuser cannot
-/// log in any more. They promote, follow, fail over, rewind and clone.
+/// Three agents promote, follow, fail over, rewind and clone with only the privileges that `primary register
+/// --create-roles` grants. The superuser's login is disabled.
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class LeastPrivilegeTest {
 
@@ -105,7 +105,7 @@ class LeastPrivilegeTest {
                 .orElseThrow();
     }
 
-    /// Guard, agent and server, with all that they have started.
+    /// Returns the guard, the agent, the server and all their descendants.
     private static List<Long> processes(int node) throws IOException {
         Path postmaster = sandbox.dataDirectory(node).resolve("postmaster.pid");
         return Stream.of(
@@ -131,7 +131,7 @@ class LeastPrivilegeTest {
 
     @Test
     @Order(1)
-    void theRoleIsMadeOnceAndAgainAndOnThePrimaryOnly() throws IOException, InterruptedException, SQLException {
+    void createsRoleIdempotentlyAndOnlyOnPrimary() throws IOException, InterruptedException, SQLException {
         createRoles();
         createRoles();
         execute(1, "pgbaton", "ALTER ROLE baton PASSWORD '" + PASSWORD + "'");
@@ -149,10 +149,10 @@ class LeastPrivilegeTest {
         assertThat(standby.status()).isEqualTo(7);
     }
 
-    /// The agents read their configuration again; from then on nobody else can log in.
+    /// The agents reload their configuration, and then the superuser's login is disabled.
     @Test
     @Order(2)
-    void agentsGoOnWithIt() throws IOException, SQLException, InterruptedException {
+    void agentsSwitchToRole() throws IOException, SQLException, InterruptedException {
         for (int node = 1; node <= 3; node++) {
             Signal.HUP.sendTo(List.of(guard(node)));
         }
@@ -172,18 +172,18 @@ class LeastPrivilegeTest {
 
     @Test
     @Order(3)
-    void theyPromoteFollowReloadAndCheckpoint() throws IOException, InterruptedException {
+    void promotesFollowsReloadsAndCheckpoints() throws IOException, InterruptedException {
         succeeds("standby", "switchover", "--to", "n2");
         awaitAllWell();
         succeeds("node", "service", "--action=checkpoint", "--node-id", "2");
         succeeds("node", "service", "--action=reload", "--node-id", "3");
     }
 
-    /// Its WAL senders stand still while it writes on: nobody receives that, so the lost primary has to be
-    /// rewound. It dies at once, before its standbys miss the senders and come again.
+    /// The primary writes while its WAL senders are suspended, so it must be rewound later. It is killed
+    /// immediately, before the standbys time out and reconnect.
     @Test
     @Order(4)
-    void theyFailOverAndRewindTheLostPrimary() throws IOException, InterruptedException, SQLException {
+    void failsOverAndRewindsLostPrimary() throws IOException, InterruptedException, SQLException {
         List<Long> host = processes(2);
         try (Connection connection = connect(2, "baton");
                 var statement = connection.createStatement()) {
@@ -210,7 +210,7 @@ class LeastPrivilegeTest {
 
     @Test
     @Order(5)
-    void theyClone() throws IOException, InterruptedException {
+    void clonesStandby() throws IOException, InterruptedException {
         int standby = primary() == 3 ? 1 : 3;
         killHost(standby);
         Folders.delete(sandbox.dataDirectory(standby));

@@ -16,8 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/// The sandbox as a user has it: the same program as behind `./sandbox`, with the real distribution, in a folder
-/// and at ports of its own.
+/// Runs the program behind `./sandbox` with the real distribution, in a dedicated directory and port range.
 final class Sandbox {
 
     private static final Path REPOSITORY = Path.of("..").toAbsolutePath().normalize();
@@ -33,7 +32,7 @@ final class Sandbox {
         this.basePort = basePort;
     }
 
-    /// What a command printed, and how it ended.
+    /// The exit status and output of a command.
     record Ended(int status, String output, String errors) {
 
         JsonNode json() throws IOException {
@@ -42,19 +41,19 @@ final class Sandbox {
     }
 
     static Sandbox up(String... more) throws IOException, InterruptedException {
-        // not below the repository: the servers run as an unprivileged user, who must be able to reach it
+        // outside the repository, because the servers' unprivileged OS user must be able to read it
         Path folder = Files.createTempDirectory(Path.of("/var/tmp"), "pgbaton-e2e-");
         Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxr-xr-x"));
         int basePort = FreePort.nextThousand();
         var sandbox = new Sandbox(folder.resolve("fleet"), basePort);
-        // a slow machine takes seconds to start a killed agent again, and it has to be back within its lease
+        // a slow machine takes seconds to restart a killed agent, which must return within its lease
         List<String> words =
                 new ArrayList<>(List.of("up", "--base-port", Integer.toString(basePort), "--agent", "lease=10s"));
         words.addAll(List.of(more));
         Ended up = sandbox.run(words.toArray(String[]::new));
         if (up.status() != 0) {
             sandbox.close();
-            throw new IllegalStateException("the sandbox did not come up: " + up.errors() + up.output());
+            throw new IllegalStateException("failed to start the sandbox: " + up.errors() + up.output());
         }
         return sandbox;
     }
@@ -63,12 +62,12 @@ final class Sandbox {
         return run(command(words));
     }
 
-    /// What is behind `./bench`, on this fleet.
+    /// Runs the program behind `./bench` against this fleet.
     Ended bench(String... words) throws IOException, InterruptedException {
         return run(java("io.pgbaton.fleet.bench.Main", words));
     }
 
-    /// The sandbox's own command line, for a shell.
+    /// Returns a sandbox command line for use in a shell.
     List<String> command(String... words) throws IOException {
         return java("io.pgbaton.fleet.sandbox.Main", words);
     }
@@ -86,7 +85,7 @@ final class Sandbox {
         return command;
     }
 
-    /// The command line, as an operator of this fleet has it.
+    /// Runs the CLI as an operator of this fleet.
     Ended pgbaton(String... words) throws IOException, InterruptedException {
         List<String> command =
                 new ArrayList<>(List.of(folder.resolve("bin").resolve("pgbaton").toString()));
@@ -103,18 +102,18 @@ final class Sandbox {
                 .start();
         if (!process.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS)) {
             process.destroyForcibly();
-            throw new IllegalStateException(String.join(" ", command) + " did not end: " + Files.readString(errors));
+            throw new IllegalStateException(String.join(" ", command) + " timed out: " + Files.readString(errors));
         }
         return new Ended(process.exitValue(), Files.readString(output), Files.readString(errors));
     }
 
-    /// The administrator's, for the services.
+    /// Returns the administrator's token for the services.
     private String token() throws IOException {
         return Files.readString(folder.resolve("security").resolve("admin.token"))
                 .strip();
     }
 
-    /// The link by which a browser logs in and comes to `path`.
+    /// Returns the URL that logs a browser in and redirects it to `path`.
     String loginTo(String path) throws IOException {
         return page("/login?to=" + path + "#token=" + token());
     }
@@ -125,12 +124,11 @@ final class Sandbox {
                 .timeout(Duration.ofSeconds(10));
     }
 
-    /// An address of the monitor service.
     String page(String path) {
         return "http://127.0.0.1:" + (basePort + 42) + path;
     }
 
-    /// `/metrics` of the service at this distance from the base port.
+    /// Fetches `/metrics` from the service at this offset from the base port.
     HttpResponse<String> metrics(int service, String accept) throws IOException, InterruptedException {
         HttpRequest request = request("http://127.0.0.1:" + (basePort + service) + "/metrics")
                 .header("Accept", accept)
@@ -138,7 +136,7 @@ final class Sandbox {
         return http.send(request, HttpResponse.BodyHandlers.ofString());
     }
 
-    /// What a browser sends to the service at this distance from the base port, for a page of `origin`.
+    /// Sends the request that a browser would send for a page from `origin`, to the service at this port offset.
     HttpResponse<String> post(int service, String path, String origin, String json)
             throws IOException, InterruptedException {
         HttpRequest request = request("http://127.0.0.1:" + (basePort + service) + path)
@@ -152,17 +150,17 @@ final class Sandbox {
     JsonNode get(String url) throws IOException, InterruptedException {
         HttpResponse<String> answer = http.send(request(url).build(), HttpResponse.BodyHandlers.ofString());
         if (answer.statusCode() != 200) {
-            throw new IllegalStateException(url + " answered " + answer.statusCode() + ": " + answer.body());
+            throw new IllegalStateException(url + " returned " + answer.statusCode() + ": " + answer.body());
         }
         return JSON.readTree(answer.body());
     }
 
-    /// The history database, as the role that owns it.
+    /// Returns the JDBC URL of the history database, for its owner.
     String historyUrl() {
         return "jdbc:postgresql://127.0.0.1:" + (basePort + 10) + "/pgbaton?user=pgbaton";
     }
 
-    /// Of a node of the cluster `orders`.
+    /// Returns the agent.conf of a node in the cluster `orders`.
     Path agentConf(int node) {
         return folder.resolve("orders").resolve("n" + node).resolve("agent.conf");
     }
@@ -175,12 +173,12 @@ final class Sandbox {
         return basePort + 100 + node;
     }
 
-    /// Without a user.
+    /// Returns a JDBC URL without a user name.
     String serverUrl(int node) {
         return "jdbc:postgresql://127.0.0.1:" + serverPort(node) + "/postgres";
     }
 
-    /// What its guard and its agent keep.
+    /// Returns the state directory of the node's guard and agent.
     Path agentState(int node) {
         return folder.resolve("orders").resolve("n" + node).resolve("state");
     }
@@ -189,7 +187,7 @@ final class Sandbox {
         return folder.resolve("passfile");
     }
 
-    /// Ends and removes everything.
+    /// Stops all processes and deletes all files.
     void close() throws IOException, InterruptedException {
         run("down", "--purge");
         Path parent = folder.getParent();

@@ -14,7 +14,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// The services of the distribution, with a configuration that ends them at once: no bus, no database.
+/// Starts the distribution's services with configurations that make them exit immediately, without Kafka or a
+/// database.
 class ServiceStartTest {
 
     private static final Duration PATIENCE = Duration.ofSeconds(90);
@@ -24,7 +25,7 @@ class ServiceStartTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"failover", "monitor", "notifier"})
-    void noServiceListensToOthersWithoutTlsAndLogin(String service) throws IOException {
+    void refusesToListenPubliclyWithoutTlsAndLogin(String service) throws IOException {
         ExternalCommand.Ended ended = run(service, "subscriptions: []\n", "quarkus.http.host=0.0.0.0");
 
         assertThat(ended.output())
@@ -34,13 +35,13 @@ class ServiceStartTest {
     }
 
     @Test
-    void noTerminalObeysWhatOthersHaveWrittenIntoTheLog() throws IOException {
+    void escapesControlCharactersOnConsole() throws IOException {
         assertShown(complain().output());
     }
 
-    /// Without the console, whose filter would change the line for the file, too.
+    /// The console is disabled, because its filter would also change the line for the file.
     @Test
-    void noTerminalObeysWhatOthersHaveWrittenIntoTheLogFile() throws IOException {
+    void escapesControlCharactersInLogFile() throws IOException {
         Path log = folder.resolve("notifier.log");
 
         ExternalCommand.Ended ended = complain(
@@ -50,7 +51,7 @@ class ServiceStartTest {
         assertShown(Files.readString(log));
     }
 
-    /// The notifier repeats in its log a key that it does not know. All services share the filter.
+    /// Makes the notifier log an unknown key. All services use the same log filter.
     private ExternalCommand.Ended complain(String... settings) throws IOException {
         return run("notifier", "subscriptions: []\n\"odd\\0\\e[2J\": 1\n", settings);
     }

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
-/// The session of docs/user-guide.md, typed as it stands there.
+/// Runs the commands of docs/getting-started/tutorial.md exactly as they are written.
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class UserGuideTest {
 
@@ -57,14 +57,14 @@ class UserGuideTest {
 
     @Test
     @Order(1)
-    void theSessionIsShort() {
-        assertThat(blocks).as("the session, and how to take it away").hasSize(2);
+    void tutorialIsShort() {
+        assertThat(blocks).as("the setup and the cleanup").hasSize(2);
         assertThat(blocks.getFirst().lines().count()).isLessThanOrEqualTo(MOST_LINES);
     }
 
     @Test
     @Order(2)
-    void everyCommandOfItSucceeds() throws IOException {
+    void everyCommandSucceeds() throws IOException {
         assertThat(session.done()).as(printed).isTrue();
         assertThat(printed)
                 .contains("node 1 is primary of orders", "node 2 is a standby of orders")
@@ -73,14 +73,14 @@ class UserGuideTest {
 
     @Test
     @Order(3)
-    void itLeavesOnePrimaryAndTwoStandbysThatStream() {
+    void createsPrimaryAndTwoStreamingStandbys() {
         await().atMost(Duration.ofSeconds(60))
                 .untilAsserted(() -> assertThat(roles()).containsExactly("standby", "primary with 2", "standby"));
     }
 
     @Test
     @Order(4)
-    void itLeavesAWitnessToo() throws IOException {
+    void createsWitness() throws IOException {
         JsonNode cluster;
         try (InputStream answer = URI.create("http://127.0.0.1:" + (port + 2) + "/api/v1/clusters/orders")
                 .toURL()
@@ -96,13 +96,13 @@ class UserGuideTest {
 
     @Test
     @Order(5)
-    void itIsTakenAwayWithoutATrace() throws IOException {
+    void cleanupLeavesNoProcessOrPort() throws IOException {
         String all = session.type(blocks.getLast());
 
         assertThat(session.done()).as(all).isTrue();
         assertThat(session.processes()).isEmpty();
         assertThat(IntStream.range(port, port + 30).filter(one -> !FreePort.isFree(one)))
-                .as("ports that somebody still holds")
+                .as("ports that are still in use")
                 .isEmpty();
     }
 

@@ -27,9 +27,8 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
-/// One fleet from end to end: what `./sandbox demo` tells, seen on the command line, in the history, in the mail,
-/// on the webhook and on a page that was open all the time. How long it took is for `./bench`; here it counts that
-/// it happened.
+/// Runs `./sandbox demo` on one fleet and checks the result in the CLI, the history database, the mail, the webhook
+/// and a web UI that stays open throughout. Only `./bench` checks durations.
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class WholeStoryTest {
 
@@ -66,10 +65,10 @@ class WholeStoryTest {
 
     @Test
     @Order(1)
-    void everythingThatHadToHappenHappened() {
+    void allDemoChecksPass() {
         List<String> failed = StreamSupport.stream(story.get("checks").spliterator(), false)
                 .filter(check -> !check.get("holds").asBoolean())
-                // bounds in milliseconds are measured by ./bench on a machine that does nothing else
+                // ./bench checks the time limits on an idle machine
                 .filter(check -> !check.get("bound").asText().endsWith(" ms"))
                 .map(JsonNode::toString)
                 .toList();
@@ -80,11 +79,11 @@ class WholeStoryTest {
 
     @Test
     @Order(2)
-    void thePageShowedItWithoutBeingLoadedAgain() throws IOException, InterruptedException {
+    void webUiUpdatesWithoutReload() throws IOException, InterruptedException {
         String primary = sandbox.get(sandbox.page("/api/v1/clusters/orders"))
                 .get("primary")
                 .asText();
-        // which the monitor has to ask the failover service for
+        // the monitor proxies this request to the failover service
         assertThat(sandbox.get(sandbox.page("/api/v1/clusters/orders/view"))
                         .at("/reign/primary")
                         .asText())
@@ -104,7 +103,7 @@ class WholeStoryTest {
 
     @Test
     @Order(3)
-    void theFleetPageFitsAPhone() throws IOException {
+    void fleetPageFitsPhoneScreen() throws IOException {
         try (Page phone = browser.newPage(new Browser.NewPageOptions().setViewportSize(390, 844))) {
             phone.navigate(sandbox.loginTo("/"));
             eventually(phone.locator("[data-testid=cluster-orders]")).isVisible();
@@ -117,7 +116,7 @@ class WholeStoryTest {
 
     @Test
     @Order(4)
-    void aQueryWrittenForRepmgrFindsItInTheHistory() throws SQLException {
+    void repmgrQueriesWorkOnHistoryDatabase() throws SQLException {
         System.setProperty("org.postgresql.pgpassfile", sandbox.passfile().toString());
         try (var connection = DriverManager.getConnection(sandbox.historyUrl());
                 var statement = connection.createStatement()) {
@@ -142,14 +141,14 @@ class WholeStoryTest {
 
     @Test
     @Order(5)
-    void theInboxHoldsTheMailAndTheSignedWebhook() throws IOException, InterruptedException {
+    void inboxHoldsMailAndSignedWebhook() throws IOException, InterruptedException {
         String inbox = sandbox.run("inbox").output();
         assertThat(inbox).contains("mail", "FAILOVER").contains("failover_promote.v1", "signature right");
     }
 
     @Test
     @Order(6)
-    void aSwitchoverHandsTheRoleBack() throws IOException, InterruptedException {
+    void switchoverMovesPrimary() throws IOException, InterruptedException {
         int primary = sandbox.get(sandbox.page("/api/v1/clusters/orders"))
                 .get("primary")
                 .asInt();
@@ -165,7 +164,7 @@ class WholeStoryTest {
 
     @Test
     @Order(7)
-    void thePageShowsWhatASwitchoverWouldDoAndDoesNothing() throws IOException, InterruptedException {
+    void webUiPreviewsSwitchoverWithoutRunningIt() throws IOException, InterruptedException {
         String primary = sandbox.get(sandbox.page("/api/v1/clusters/orders"))
                 .get("primary")
                 .asText();
@@ -178,10 +177,10 @@ class WholeStoryTest {
         eventually(page.locator("[data-testid=node-orders-" + primary + "]")).hasAttribute("data-role", "primary");
     }
 
-    /// Rules V2, L7: the guard starts the agent again within the lease, and nobody hears of it but the log of events.
+    /// Rules V2, L7: the guard restarts the agent within the lease, and only the event history shows the restart.
     @Test
     @Order(7)
-    void anAgentThatIsKilledIsBackWithinItsLeaseAndItsServerGoesOn() throws IOException, InterruptedException {
+    void killedAgentRestartsWithinLeaseWithoutFailover() throws IOException, InterruptedException {
         long before = startsOfBillingsPrimary();
 
         sandbox.run("kill", "billing/n1", "--what", "agent");
@@ -194,7 +193,7 @@ class WholeStoryTest {
 
     @Test
     @Order(8)
-    void whatWouldHappenIsAnsweredAndNothingHappens() throws IOException, InterruptedException {
+    void whatIfPredictsWithoutChanges() throws IOException, InterruptedException {
         Sandbox.Ended answer = sandbox.pgbaton("cluster", "what-if", "--cluster", "billing", "--json");
 
         assertThat(answer.status()).as(answer.errors() + answer.output()).isZero();
@@ -204,10 +203,10 @@ class WholeStoryTest {
         assertThat(primaryOf("billing")).isEqualTo(1);
     }
 
-    /// How long they wait is for the bench alone.
+    /// Only the benchmark checks how long the clients wait.
     @Test
     @Order(9)
-    void clientsBehindPgBouncerSeeNoErrorOfSwitchovers() throws IOException, InterruptedException {
+    void switchoversCauseNoErrorsBehindPgBouncer() throws IOException, InterruptedException {
         Sandbox.Ended measured = sandbox.bench("switchover", "--rounds", "3", "--json");
 
         assertThat(measured.status()).as(measured.errors()).isZero();

@@ -32,13 +32,13 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Puts a simulated fleet together: its hosts, its bus, its services, and what is between them.
+/// Creates and connects the hosts, Kafka, services and network of a simulated fleet.
 final class Assembly implements AgentEnvironment.Peers, Receiver.Upstreams {
 
     static final ClusterId CLUSTER = new ClusterId("orders");
 
     private static final Instant EPOCH = Instant.parse("2026-11-23T04:00:00Z");
-    /// Two clocks run apart by less than the drift that the rules allow for.
+    /// Keeps the difference between any two clocks below the drift that the rules allow.
     private static final long FASTEST = 4_900;
 
     final Scheduler scheduler = new Scheduler();
@@ -136,7 +136,7 @@ final class Assembly implements AgentEnvironment.Peers, Receiver.Upstreams {
                 this::wallClock);
     }
 
-    /// The decision log as whoever has read all of it knows it.
+    /// Returns the state of the decision log after reading all of it.
     DecisionLog logged() {
         SimulatedTopic.Batch<Decision> more = bus.decisions().from(loggedTo, Integer.MAX_VALUE);
         if (more.generation() != generation) {

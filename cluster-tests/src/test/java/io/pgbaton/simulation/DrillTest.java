@@ -12,14 +12,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Each rule has a drill that it survives, and that breaks something when the rule is taken away.
+/// Each rule has a drill that passes with the rule and violates an invariant without it.
 class DrillTest {
 
     private static final int SEEDS = 10;
 
     @ParameterizedTest
     @EnumSource
-    void withAllRulesNothingBreaks(Drill drill) {
+    void passesWithAllRules(Drill drill) {
         List<String> broken = LongStream.rangeClosed(1, SEEDS)
                 .mapToObj(seed -> new RandomWalk(seed, Optional.of(drill), Set.of(), false).run())
                 .filter(outcome -> !outcome.isWell())
@@ -34,7 +34,7 @@ class DrillTest {
 
     @ParameterizedTest
     @MethodSource("teeth")
-    void withoutItsRuleItIsFound(MutationCase mutation) {
+    void detectsMissingRule(MutationCase mutation) {
         assertThat(new MutationSearch(mutation).find())
                 .as("within %d seeds", mutation.seeds())
                 .isPresent();

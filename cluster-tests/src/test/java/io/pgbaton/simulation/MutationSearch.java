@@ -4,10 +4,10 @@ import io.pgbaton.simulation.faults.MutationCase;
 import java.util.Optional;
 import java.util.stream.LongStream;
 
-/// Looks for the seed that shows what a missing rule lets happen.
+/// Searches for a seed at which a missing rule causes a violation.
 record MutationSearch(MutationCase mutation) {
 
-    /// The first walk in which something broke.
+    /// Returns the first walk that fails.
     Optional<RandomWalk.Outcome> find() {
         return LongStream.rangeClosed(1, mutation.seeds())
                 .mapToObj(seed -> new RandomWalk(seed, mutation.drill(), mutation.without(), false).run())

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// One random walk: a cluster is started, faults are made for a while, then they end and it has to become well.
+/// One random walk: starts a cluster, injects faults for a while, ends them, and requires the cluster to recover.
 public final class RandomWalk {
 
     private static final long MILLION = 1_000_000L;
@@ -30,7 +30,7 @@ public final class RandomWalk {
         this(seed, Optional.empty(), without, tells);
     }
 
-    /// With a drill in place of random faults.
+    /// Runs `drill`, if present, instead of random faults.
     public RandomWalk(long seed, Optional<Drill> drill, Set<Mutation> without, boolean tells) {
         this.drill = drill;
         this.seed = seed;
@@ -38,7 +38,7 @@ public final class RandomWalk {
         this.tells = tells;
     }
 
-    /// What came of it. `wrong` is empty when nothing was; `story` is empty unless it was asked for.
+    /// The result of a walk. `violation` is empty if it passed, and `trace` is empty unless tracing was enabled.
     public record Outcome(
             long seed,
             String wrong,
@@ -92,7 +92,7 @@ public final class RandomWalk {
                 cluster.invariants().story());
     }
 
-    /// A set of standbys begins when they have streamed for some seconds.
+    /// The synchronous set is established after the standbys have streamed for a few seconds.
     private static void letCommitsWait(SimulatedCluster cluster) {
         if (cluster.settings().conduct().synchronous().everywhere().mode() != SynchronousRules.Mode.OFF) {
             cluster.reaches(
@@ -106,7 +106,7 @@ public final class RandomWalk {
         }
     }
 
-    /// Each walk has faults of a few kinds only: too many at once hide each other.
+    /// Each walk uses only a few kinds of fault, because too many mask each other.
     private static Set<Fault> some(Chance shape) {
         List<Fault> all = List.of(Fault.values());
         Set<Fault> some = EnumSet.noneOf(Fault.class);
@@ -144,7 +144,7 @@ public final class RandomWalk {
     private static void recover(SimulatedCluster cluster) {
         if (!cluster.reaches(each -> each.isWell() || each.isHalted(), RECOVERY)) {
             throw new Violation(
-                    "V4: not well " + RECOVERY.toSeconds() + " s after the last fault: " + cluster.condition());
+                    "V4: not healthy " + RECOVERY.toSeconds() + " s after the last fault: " + cluster.condition());
         }
     }
 }

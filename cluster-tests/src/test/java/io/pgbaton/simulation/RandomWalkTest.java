@@ -8,26 +8,26 @@ import java.util.Set;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/// Anything may happen to anything; what must never happen does not, and once faults stop all is well again.
+/// Under random faults no invariant is violated, and the cluster recovers when the faults stop.
 class RandomWalkTest {
 
     @Test
-    void nothingBreaksUnderFixedSeeds() {
+    void passesFixedSeeds() {
         assertThat(broken(Seeds.fixed())).isEmpty();
     }
 
     @Test
-    void nothingBreaksUnderSeedsThatFailedOnce() {
+    void passesRegressionSeeds() {
         assertThat(broken(Seeds.thatFailedOnce())).isEmpty();
     }
 
     @Test
-    void nothingBreaksUnderFreshSeeds() {
+    void passesFreshSeeds() {
         assertThat(broken(Seeds.fresh())).isEmpty();
     }
 
     @Test
-    void aSeedIsTheSameWalkEachTime() {
+    void sameSeedProducesSameWalk() {
         Outcome once = new RandomWalk(42, Set.of(), true).run();
         Outcome again = new RandomWalk(42, Set.of(), true).run();
         assertThat(again.story()).isNotEmpty().isEqualTo(once.story());
@@ -37,7 +37,7 @@ class RandomWalkTest {
     private static List<String> broken(LongStream seeds) {
         return seeds.mapToObj(seed -> new RandomWalk(seed, Set.of(), false).run())
                 .filter(outcome -> !outcome.isWell())
-                .map(outcome -> "seed " + outcome.seed() + ": " + outcome.wrong() + "; see it with "
+                .map(outcome -> "seed " + outcome.seed() + ": " + outcome.wrong() + "; replay it with "
                         + Seeds.replay(outcome.seed()))
                 .toList();
     }

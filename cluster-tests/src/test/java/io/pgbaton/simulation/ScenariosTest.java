@@ -17,8 +17,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// What an operator is promised, one fault at a time. After every event of each: one writable server, one node a
-/// term, nothing of an old term obeyed.
+/// Tests the documented guarantees, one fault at a time. After every event, at most one server is writable, each
+/// term has one primary, and no command of an old term is executed.
 class ScenariosTest {
 
     private static final Duration LEASE_AND_A_SECOND = SimulationSettings.LEASE.plusSeconds(1);
@@ -42,14 +42,14 @@ class ScenariosTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5})
-    void aPrimaryThatIsCutOffIsReplacedAndComesBackAsAStandby(long seed) {
+    void replacesIsolatedPrimaryAndRejoinsIt(long seed) {
         SimulatedCluster cluster = cluster(seed);
         NodeId old = cluster.primary();
 
         cluster.isolate(old);
         cluster.runUntil(anotherIsWritable(old), LEASE_AND_A_SECOND);
         assertThat(cluster.host(old).server().isWritable())
-                .as("it has stopped before")
+                .as("the old primary stopped first")
                 .isFalse();
         cluster.run(Duration.ofSeconds(30));
         cluster.heal(old);
@@ -60,7 +60,7 @@ class ScenariosTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5})
-    void aHostThatIsLostIsReplacedWithinTheLeaseAndASecond(long seed) {
+    void replacesLostHostWithinLeasePlusOneSecond(long seed) {
         SimulatedCluster cluster = cluster(seed);
         NodeId old = cluster.primary();
 
@@ -74,7 +74,7 @@ class ScenariosTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5})
-    void aServerThatCrashesOnALivingHostLosesNothing(long seed) {
+    void serverCrashOnRunningHostLosesNoCommit(long seed) {
         SimulatedCluster cluster = cluster(seed);
         SimulatedHost old = cluster.host(cluster.primary());
         cluster.run(Duration.ofSeconds(2));
@@ -84,13 +84,13 @@ class ScenariosTest {
         cluster.runUntil(SimulatedCluster::isWell, SOON);
 
         assertThat(cluster.host(cluster.primary()).server().files().log.contains(written))
-                .as("every acknowledged commit is in the new primary's log")
+                .as("every acknowledged commit is in the new primary's WAL")
                 .isTrue();
     }
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
-    void theBusMayBeGoneForFiveMinutes(long seed) {
+    void survivesFiveMinuteKafkaOutage(long seed) {
         SimulatedCluster cluster = cluster(seed);
         NodeId primary = cluster.primary();
         int before = cluster.decisions().size();
@@ -103,14 +103,14 @@ class ScenariosTest {
 
         assertThat(cluster.primary()).isEqualTo(primary);
         assertThat(cluster.decisions().subList(before, cluster.decisions().size()))
-                .as("nobody else is promoted")
+                .as("no other node is promoted")
                 .noneMatch(decision -> decision instanceof Decision.Promote promote
                         && !promote.node().equals(primary));
     }
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5})
-    void anAgentThatIsKilledStopsNoPrimary(long seed) {
+    void killedAgentDoesNotStopPrimary(long seed) {
         SimulatedCluster cluster = cluster(seed);
         SimulatedHost primary = cluster.host(cluster.primary());
         int life = primary.server().program().life();
@@ -123,13 +123,13 @@ class ScenariosTest {
         cluster.runUntil(SimulatedCluster::isWell, SOON);
         assertThat(cluster.primary()).isEqualTo(primary.node());
         assertThat(primary.server().program().life())
-                .as("the same run of the server")
+                .as("the server was not restarted")
                 .isEqualTo(life);
     }
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5})
-    void aSwitchoverLosesNothingAndThePrimaryComesBackAsAStandby(long seed) {
+    void switchoverCompletesAndOldPrimaryRejoins(long seed) {
         SimulatedCluster cluster = cluster(seed);
         SimulatedHost old = cluster.host(cluster.primary());
 
@@ -144,7 +144,7 @@ class ScenariosTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5})
-    void anotherServiceFinishesWhatTheFirstBegan(long seed) {
+    void anotherServiceCompletesFailover(long seed) {
         SimulatedCluster cluster = SimulatedCluster.ofOnePrimary()
                 .standbys(2)
                 .services(2)
@@ -165,7 +165,7 @@ class ScenariosTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5})
-    void aSecondAgentUnderAStandbysIdChangesNothing(long seed) {
+    void duplicateAgentOfStandbyChangesNothing(long seed) {
         SimulatedCluster cluster = cluster(seed);
         NodeId primary = cluster.primary();
         Term term = cluster.view().term();
@@ -173,7 +173,7 @@ class ScenariosTest {
         twinOf(cluster, new NodeId(2)).speak(cluster.scheduler().now() + SOON.toNanos());
         cluster.run(SOON);
         assertThat(cluster.view().member(new NodeId(2)).orElseThrow().electable())
-                .as("what the second one says is nothing to n2")
+                .as("the duplicate's reports do not affect n2")
                 .isTrue();
         assertThat(cluster.host(primary).server().isWritable()).isTrue();
         cluster.runUntil(SimulatedCluster::isWell, Duration.ofSeconds(30));
@@ -182,11 +182,11 @@ class ScenariosTest {
         assertThat(cluster.view().term()).isEqualTo(term);
     }
 
-    /// D2, L4: a release in the primary's name, by an agent that is not its own, also when the service has just
-    /// begun.
+    /// Rules D2, L4: a release from an agent other than the primary's own is ignored, even if the service has just
+    /// started.
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5})
-    void aSecondAgentUnderThePrimarysIdReleasesNothing(long seed) {
+    void duplicateAgentOfPrimaryCannotReleaseLease(long seed) {
         SimulatedCluster cluster = cluster(seed);
         NodeId primary = cluster.primary();
         Term term = cluster.view().term();
@@ -200,11 +200,11 @@ class ScenariosTest {
         assertThat(cluster.primary()).isEqualTo(primary);
     }
 
-    /// D2: a new installation beside the same server, whatever is left of the one before. Nobody else could be
-    /// primary.
+    /// Rule D2: a new installation manages the same server, whatever remains of the old state. No other node could
+    /// become the primary.
     @ParameterizedTest
     @EnumSource
-    void theOnlyNodeBecomesPrimaryAgainWithoutItsState(NodeDisk.Loss loss) {
+    void singleNodeBecomesPrimaryAgainAfterStateLoss(NodeDisk.Loss loss) {
         SimulatedCluster cluster =
                 SimulatedCluster.ofOnePrimary().standbys(0).seed(1).start();
         SimulatedHost only = cluster.host(cluster.primary());
@@ -217,7 +217,7 @@ class ScenariosTest {
 
     @ParameterizedTest
     @EnumSource
-    void aClusterThatLostAllItsStateElects(NodeDisk.Loss loss) {
+    void electsPrimaryAfterAllNodesLostState(NodeDisk.Loss loss) {
         SimulatedCluster cluster = cluster(2);
         cluster.hosts().forEach(SimulatedHost::powerOff);
         cluster.hosts().forEach(host -> host.disk().lose(loss, "new-" + host.node()));
@@ -233,7 +233,7 @@ class ScenariosTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5})
-    void nodesThatWereAwayForLongMayReturnAtOnce(long seed) {
+    void nodesRejoinTogetherAfterLongOutage(long seed) {
         SimulatedCluster cluster = cluster(seed);
         SimulatedHost old = cluster.host(cluster.primary());
         SimulatedHost away = cluster.host(new NodeId(3));

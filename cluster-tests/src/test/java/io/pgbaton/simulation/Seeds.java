@@ -6,7 +6,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.stream.LongStream;
 
-/// The seeds of a build: fixed ones, all that ever failed, and some that nobody has tried.
+/// The seeds that a build runs: fixed seeds, every seed that has ever failed, and some new ones.
 final class Seeds {
 
     static final int FIXED = 150;
@@ -14,7 +14,7 @@ final class Seeds {
 
     private Seeds() {}
 
-    /// `simulation-seeds.txt`: a seed a line, `#` begins a remark.
+    /// Reads `simulation-seeds.txt`, which has one seed per line. `#` starts a comment.
     static LongStream thatFailedOnce() {
         try (InputStream in = Seeds.class.getResourceAsStream("/simulation-seeds.txt")) {
             String text = in == null ? "" : new String(in.readAllBytes(), StandardCharsets.UTF_8);
@@ -36,13 +36,13 @@ final class Seeds {
         return LongStream.rangeClosed(1, FIXED);
     }
 
-    /// Others with every build; a run that fails names its own.
+    /// Returns different seeds in every build. A failing run prints its seed.
     static LongStream fresh() {
         long first = Math.floorMod(System.nanoTime(), 1_000_000_000L) + 1_000_000;
         return LongStream.range(first, first + FRESH);
     }
 
-    /// The command that shows a seed's story.
+    /// Returns the command that prints a seed's trace.
     static String replay(long seed) {
         return "./bench simulate --from " + seed + " --seeds 1 --tell";
     }

@@ -14,19 +14,20 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// The program behind `./bench simulate`: random walks over seeds, and how soon a missing rule is found.
+/// The program behind `./bench simulate`. It runs random walks, or measures how quickly each missing rule is
+/// detected.
 public final class Simulate {
 
     private static final String USAGE = """
             Usage: ./bench simulate [--seeds N] [--from S] [--drill NAME] [--without RULE] [--tell] [--mutations]
-            Simulates clusters with random faults, one a seed, and checks after every event what must hold.
+            Simulates one cluster per seed with random faults, and checks the invariants after every event.
 
-              --seeds N       how many (200)
-              --from S        the first one (1)
-              --drill NAME    this order of faults in place of random ones
-              --without RULE  with this rule taken away
-              --tell          print what happened, event by event
-              --mutations     take each rule away in turn, until that is found
+              --seeds N       number of seeds (default: 200)
+              --from S        first seed (default: 1)
+              --drill NAME    run this fixed sequence of faults instead of random faults
+              --without RULE  disable this rule
+              --tell          print a trace of every event
+              --mutations     disable each rule in turn and search for a seed that detects it
             """;
 
     private long seeds = 200;
@@ -64,14 +65,14 @@ public final class Simulate {
                     System.out.print(USAGE);
                     System.exit(0);
                 }
-                default -> throw new IllegalArgumentException("unknown option " + option);
+                default -> throw new IllegalArgumentException("Unknown option " + option);
             }
         }
     }
 
     private static String value(List<String> arguments, int at) {
         if (at >= arguments.size()) {
-            throw new IllegalArgumentException(arguments.getLast() + " needs a value");
+            throw new IllegalArgumentException(arguments.getLast() + " requires a value");
         }
         return arguments.get(at);
     }
@@ -113,7 +114,7 @@ public final class Simulate {
             if (!outcome.isWell()) {
                 broken++;
                 System.out.println("seed " + outcome.seed() + ": " + outcome.wrong());
-                System.out.println("  see it with " + Seeds.replay(outcome.seed()));
+                System.out.println("  replay it with " + Seeds.replay(outcome.seed()));
             }
         }
 
@@ -130,12 +131,12 @@ public final class Simulate {
                     simulated.toSeconds());
             System.out.printf(
                     Locale.ROOT,
-                    "%d promotions; %d commits, %d of them confirmed by standbys; %d seeds broken%n",
+                    "%d promotions; %d commits, %d of them confirmed by standbys; %d seeds failed%n",
                     promotions,
                     commits,
                     confirmations,
                     broken);
-            System.out.printf(Locale.ROOT, "%d acknowledged commits lost, by %d of the promotions%n", lost, lossy);
+            System.out.printf(Locale.ROOT, "%d acknowledged commits lost in %d promotions%n", lost, lossy);
             faults.forEach((fault, times) -> System.out.printf(Locale.ROOT, "  %-20s %6d%n", fault, times));
         }
     }

@@ -25,8 +25,8 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
-/// One cluster with all around it, from a seed. Time passes only in the `run…` methods, and after every event
-/// everything that must hold is checked.
+/// One cluster and its environment, determined by a seed. Time advances only in the `run...` methods, and the
+/// invariants are checked after every event.
 public final class SimulatedCluster {
 
     private static final Duration START = Duration.ofSeconds(60);
@@ -50,7 +50,7 @@ public final class SimulatedCluster {
         return new Builder(new SimulationSettings(1, 1, 1, Set.of(), false));
     }
 
-    /// What it is made of, said before it starts.
+    /// Configures a cluster before it starts.
     public record Builder(SimulationSettings settings) {
 
         public Builder standbys(int count) {
@@ -78,7 +78,7 @@ public final class SimulatedCluster {
                     settings.standbys(), settings.services(), settings.seed(), settings.mutations(), true));
         }
 
-        /// The fleet runs, node 1 is registered, the others stream and may be elected.
+        /// Starts the fleet, registers node 1, and waits until the other nodes stream and are electable.
         public SimulatedCluster start() {
             SimulatedCluster cluster = new SimulatedCluster(settings);
             cluster.begin();
@@ -129,7 +129,7 @@ public final class SimulatedCluster {
         return id;
     }
 
-    /// The decision log's last word, by its own order.
+    /// Returns the current view according to the decision log.
     public ClusterView view() {
         return assembly.logged().view();
     }
@@ -142,7 +142,7 @@ public final class SimulatedCluster {
         return Optional.ofNullable(assembly.hosts.get(node)).orElseThrow();
     }
 
-    /// The node that the view names.
+    /// Returns the primary of the current view.
     public NodeId primary() {
         return view().primary().orElseThrow();
     }
@@ -171,7 +171,7 @@ public final class SimulatedCluster {
         return assembly.scheduler;
     }
 
-    /// Cut off from everything but what runs on the same host.
+    /// Cuts the node's host off from all other hosts.
     public void isolate(NodeId node) {
         tell("cut off n" + node);
         places().filter(place -> !place.equals(assembly.place(node))).forEach(other -> {
@@ -206,7 +206,7 @@ public final class SimulatedCluster {
         }
     }
 
-    /// Whether the condition came to hold in time; looked at every few milliseconds.
+    /// Runs until `condition` holds, checking every 20 ms, and returns whether it held in time.
     public boolean reaches(Predicate<SimulatedCluster> condition, Duration within) {
         long end = assembly.scheduler.now() + within.toNanos();
         while (!condition.test(this) && assembly.scheduler.now() < end) {
@@ -225,8 +225,8 @@ public final class SimulatedCluster {
         runUntil(SimulatedCluster::isWell, START);
     }
 
-    /// One writable primary, the one the view names, everybody else streams from it and may be elected, and the
-    /// primary has acknowledged that.
+    /// Whether the view's primary is writable, all other nodes stream from it and are electable, and the primary
+    /// has acknowledged that.
     public boolean isWell() {
         ClusterView view = view();
         if (assembly.logged().lost()
@@ -246,7 +246,7 @@ public final class SimulatedCluster {
                                 && primary.equals(host.server().receiver().from()));
     }
 
-    /// How it is, in a line for a person.
+    /// Returns a one-line description of the cluster's state.
     public String condition() {
         ClusterView view = view();
         StringBuilder said = new StringBuilder("view ")

@@ -8,9 +8,9 @@ import io.pgbaton.simulation.node.NodeDisk;
 import io.pgbaton.simulation.server.SimulatedPostgres;
 import io.pgbaton.simulation.time.Program;
 
-/// The guard by the lease file's rules (L3, L5): kills a server whose deadline has passed, or that is out of
-/// recovery without a lease, marks the fence, puts `standby.signal` back, and starts the agent again. Each look
-/// and each act is an event of its own.
+/// Simulates the guard (rules L3, L5). It kills a server whose lease deadline has passed or that left recovery
+/// without a lease, records the fence, restores `standby.signal` and restarts the agent. Each check and each action
+/// is a separate event.
 public final class SimulatedGuard {
 
     private static final long POLL = 20_000_000L;
@@ -33,7 +33,7 @@ public final class SimulatedGuard {
         this.mutations = mutations;
     }
 
-    /// The agent beside it.
+    /// The agent that this guard supervises.
     public record AgentRun(Program program, Runnable start) {}
 
     public void start() {
@@ -98,7 +98,7 @@ public final class SimulatedGuard {
     }
 
     private void remove(LeaseRecord lease) {
-        // one that was written meanwhile is another lease
+        // keep a lease that was written in the meantime
         if (lease.equals(disk.lease)) {
             disk.lease = null;
         }

@@ -7,8 +7,8 @@ import io.pgbaton.simulation.server.SimulatedPostgres;
 import io.pgbaton.simulation.time.Program;
 import java.util.List;
 
-/// One node's host: a server, its agent, its guard, one disk, one clock. A service manager starts the guard
-/// again, and ends the server with it.
+/// One node's host, with a server, an agent, a guard, a disk and a clock. The service manager restarts the guard
+/// and stops the server together with it.
 public final class SimulatedHost {
 
     private final NodeId node;
@@ -17,7 +17,6 @@ public final class SimulatedHost {
     private boolean powered = true;
     private boolean stands;
 
-    /// What runs there.
     public record Parts(SimulatedPostgres server, SimulatedAgent agent, SimulatedGuard guard, NodeDisk disk) {}
 
     public SimulatedHost(NodeId node, String place, Parts parts) {
@@ -63,28 +62,28 @@ public final class SimulatedHost {
                 parts.server().program(), parts.agent().program(), parts.guard().program());
     }
 
-    /// Boot: the guard is started, it starts the agent, which starts the server.
+    /// Starts the guard, which starts the agent, which starts the server.
     public void boot() {
         powered = true;
         parts.disk().booted++;
         parts.guard().start();
     }
 
-    /// Power is lost: everything in memory with it.
+    /// Simulates a power loss, which discards everything in memory.
     public void powerOff() {
         powered = false;
         programs().forEach(Program::kill);
         parts.server().kill();
     }
 
-    /// The guard is killed, and the server ends with it; the service manager starts the guard again.
+    /// Kills the guard and the server with it. The service manager restarts the guard.
     public void killGuard() {
         parts.guard().program().kill();
         parts.server().kill();
         parts.guard().start();
     }
 
-    /// Everything on this host stands still, or goes on.
+    /// Suspends or resumes every process on this host.
     public void stand(boolean still) {
         stands = still;
         programs().forEach(program -> program.hostStands(still));

@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
 
-/// What a simulated cluster is made of. `tells` keeps its story for a person.
+/// The configuration of a simulated cluster. `tracing` records a readable trace of its events.
 public record SimulationSettings(
         int standbys, int services, long seed, Set<Mutation> mutations, boolean tells, FailoverRules.Conduct conduct) {
 
@@ -27,8 +27,8 @@ public record SimulationSettings(
     /// Most walks have no flapping limit, so that they contain many failovers; every fifth seed has the default one.
     private static final FailoverRules.Conduct ALWAYS = new FailoverRules.Conduct(Duration.ZERO, false);
 
-    /// The even seeds start a crashed primary again when its log's end cannot be fetched (rule F5a); with half of the
-    /// seeds commits wait for a standby.
+    /// Even seeds restart a crashed primary whose WAL tail cannot be fetched (rule F5a). Half of the seeds use
+    /// synchronous replication.
     public SimulationSettings(int standbys, int services, long seed, Set<Mutation> mutations, boolean tells) {
         this(
                 standbys,

@@ -1,7 +1,7 @@
-/// Whole clusters simulated from a seed: the production cores of agents and failover services on simulated servers,
-/// bus, network, clocks and disks. What must hold is checked after every event.
+/// Deterministic simulation of whole clusters. The production logic of the agent and the failover service runs on
+/// simulated servers, Kafka, network, clocks and disks, and the invariants are checked after every event.
 ///
-/// Start at [io.pgbaton.simulation.SimulatedCluster] and at the scenarios.
+/// Start at [io.pgbaton.simulation.SimulatedCluster] and `ScenariosTest`.
 @NullMarked
 package io.pgbaton.simulation;
 

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.testcontainers.containers.ComposeContainer;
 
-/// The fleet of docker-compose.yml, started as README.md says, out of what this build has made.
+/// The fleet of docker-compose.yml, built from this build's output and started as README.md describes.
 final class ContainerFleet implements AutoCloseable {
 
     private static final Path REPOSITORY = Path.of("..").toAbsolutePath().normalize();
@@ -38,18 +38,18 @@ final class ContainerFleet implements AutoCloseable {
                 == 0;
     }
 
-    /// Skips the tests, and says why, where there is no container engine and none can be started.
+    /// Skips the tests with a reason if no container engine is running and none can be started.
     static ContainerFleet up() throws IOException {
         ExternalCommand.Ended prepared = ExternalCommand.tryToRun(PATIENCE, List.of(REPOSITORY + "/docker/prepare.sh"));
         if (prepared.status() != 0) {
-            String why = "no tests of containers: "
-                    + prepared.output().lines().reduce((_, last) -> last).orElse("docker/prepare.sh fails");
+            String why = "Skipping the container tests: "
+                    + prepared.output().lines().reduce((_, last) -> last).orElse("docker/prepare.sh failed");
             System.out.println(why);
             return abort(why);
         }
         installation().cache();
         run("PGBATON_PROGRAMS=built docker compose build");
-        // what a killed run has left
+        // remove the containers of a killed run
         run("docker compose ls -aq --filter name=" + NAME + " | xargs -rI% docker compose -p % down -v");
         ComposeContainer compose = new ComposeContainer(
                         NAME,
@@ -80,15 +80,15 @@ final class ContainerFleet implements AutoCloseable {
         }
     }
 
-    /// Types a line of README.md.
+    /// Runs a command that must appear in README.md.
     String type(String line) throws IOException {
         if (!Files.readString(REPOSITORY.resolve("README.md")).contains(line + "\n")) {
-            throw new IllegalStateException("README.md does not say: " + line);
+            throw new IllegalStateException("README.md does not contain: " + line);
         }
         return run(line.replace("docker compose", "docker compose -p " + project));
     }
 
-    /// Answers the output of a command that succeeds.
+    /// Runs a command that must succeed, and returns its output.
     static String run(String line) {
         return ExternalCommand.run(PATIENCE, List.of("sh", "-c", "cd .. && " + line));
     }
@@ -101,14 +101,14 @@ final class ContainerFleet implements AutoCloseable {
         return project + "_default";
     }
 
-    /// The nodes of the cluster `orders` whose servers accept writes, as they say themselves.
+    /// Returns the nodes of the cluster `orders` whose servers report that they are not in recovery.
     List<String> writable() {
         return Stream.of("orders-1", "orders-2", "orders-3")
                 .filter(node -> query(node, "SELECT pg_is_in_recovery()").equals("f"))
                 .toList();
     }
 
-    /// What the server of `node` answers; nothing where it does not.
+    /// Returns the result of a query on `node`, or an empty string if it fails.
     String query(String node, String sql) {
         ExternalCommand.Ended ended = ExternalCommand.tryToRun(
                 Duration.ofSeconds(30),

@@ -19,8 +19,8 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
-/// Kafka, PostgreSQL, agents and services in containers: what a user of docker-compose.yml sees, and what becomes of a
-/// primary whose container is killed, paused or cut off.
+/// Runs Kafka, PostgreSQL, the agents and the services from docker-compose.yml, and tests failover when the
+/// primary's container is killed, paused or disconnected.
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ContainersTest {
 
@@ -48,14 +48,14 @@ class ContainersTest {
 
     @Test
     @Order(1)
-    void bothClustersAreWhole() {
+    void bothClustersAreHealthy() {
         awaitWhole();
         assertThat(fleet.writable()).containsExactly("orders-1");
     }
 
     @Test
     @Order(2)
-    void aKilledPrimaryIsReplacedAndMailSaysSo() throws IOException {
+    void replacesKilledPrimaryAndSendsMail() throws IOException {
         fleet.type("docker compose kill orders-1");
 
         String primary = awaitAnotherThan("orders-1");
@@ -69,7 +69,7 @@ class ContainersTest {
 
     @Test
     @Order(3)
-    void aPausedPrimaryIsReplacedAndFollowsAfterwards() {
+    void replacesPausedPrimaryAndRejoinsIt() {
         String old = fleet.writable().getFirst();
         ContainerFleet.run("docker pause " + fleet.container(old));
 
@@ -80,7 +80,7 @@ class ContainersTest {
 
     @Test
     @Order(4)
-    void aPrimaryThatIsCutOffStopsAndFollowsAfterwards() {
+    void fencesDisconnectedPrimaryAndRejoinsIt() {
         String old = fleet.writable().getFirst();
         ContainerFleet.run("docker network disconnect " + fleet.network() + " " + fleet.container(old));
 
@@ -90,10 +90,11 @@ class ContainersTest {
         awaitFollows(old, primary);
     }
 
-    /// The engine's packet filter drops what crosses a bridge of this machine, but that of `./bench chaos` is not here.
+    /// The engine's packet filter drops traffic on this machine's bridges. It must not affect the network of
+    /// `./bench chaos`.
     @Test
     @Order(5)
-    void theEngineDoesNotPartHostsInNamespaces() throws IOException {
+    void engineDoesNotBlockTrafficBetweenNamespaces() throws IOException {
         String missing = Requirements.missing().orElse("");
         assumeTrue(missing.isEmpty(), missing);
         InetAddress right = InetAddress.getByName("10.86.0.2");
@@ -104,14 +105,14 @@ class ContainersTest {
         }
     }
 
-    /// The one server that accepts writes, once that is another one than `old`.
+    /// Waits until exactly one server accepts writes and it is not `old`, and returns it.
     private static String awaitAnotherThan(String old) {
         return await().atMost(PATIENCE)
                 .until(fleet::writable, writable -> writable.size() == 1 && !writable.contains(old))
                 .getFirst();
     }
 
-    /// What is written after the fault reaches the old primary, too.
+    /// Waits until a write made after the fault reaches the old primary.
     private static void awaitFollows(String old, String primary) {
         String table = "since_" + System.nanoTime();
         fleet.query(primary, "CREATE TABLE " + table + " AS SELECT 'written' AS word");
@@ -120,12 +121,12 @@ class ContainersTest {
                         .isEqualTo("written"));
         awaitWhole();
         assertThat(fleet.writable()).containsExactly(primary);
-        // or the next one within ten minutes would wait for a person
+        // otherwise the next failover within ten minutes would wait for an operator
         ContainerFleet.run(
                 "docker exec " + fleet.container("failover") + " pgbaton cluster acknowledge --cluster orders");
     }
 
-    /// `cluster show` fails while there is any issue. Each look is a Java that starts.
+    /// `cluster show` fails while there is any finding. Each poll starts a JVM, so the interval is long.
     private static void awaitWhole() {
         await().atMost(PATIENCE)
                 .pollInterval(Duration.ofSeconds(3))

@@ -1,4 +1,4 @@
-/// The fleet of docker-compose.yml, in containers.
+/// Tests the fleet of docker-compose.yml in containers.
 @NullMarked
 package io.pgbaton.containers;
 

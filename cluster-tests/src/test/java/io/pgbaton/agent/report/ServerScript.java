@@ -23,9 +23,9 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// A transcript of one server and its agent: the real [ServerEvents] and [TroubleDetector] are shown, second by second,
-/// what the commands say that the probes, the disks and the server gave. What `disk …` gives is what [StorageCheck]
-/// would say.
+/// Plays a transcript of one server and its agent. Once per simulated second, the real [ServerEvents] and
+/// [TroubleDetector] receive the probe, disk and server results that the commands specify. The `disk` command
+/// stands in for [StorageCheck].
 public final class ServerScript {
 
     private static final Path NOWHERE = Path.of("/nonexistent");
@@ -79,7 +79,7 @@ public final class ServerScript {
                         () -> {}));
     }
 
-    /// Of an agent that never comes back.
+    /// Stores nothing, because the agent in a transcript never restarts.
     private static final class Forgetful implements ReportedState.Memory {
         @Override
         public ReportedState recall() {
@@ -87,8 +87,8 @@ public final class ServerScript {
         }
 
         @Override
-        public void keep(ReportedState told) {
-            // nobody asks for it
+        public void keep(ReportedState state) {
+            // never read back
         }
 
         @Override
@@ -134,7 +134,7 @@ public final class ServerScript {
             case "slot" -> slots = slot(words[1]);
             case "disk" -> storage = disk(words[1]);
             case "commits" -> unconfirmed = commits(words[1]);
-            default -> throw new IllegalArgumentException("no such command: " + command);
+            default -> throw new IllegalArgumentException("unknown command: " + command);
         }
     }
 
@@ -149,18 +149,18 @@ public final class ServerScript {
         refused = stalled ? Optional.empty() : answer(what).map(no -> new WriteProbe.Refused(no[0], no[1]));
     }
 
-    /// `sub1 48000`, the bytes it holds back, or `none`.
+    /// Parses a slot name and its retained bytes, as in `sub1 48000`, or `none`.
     private static Map<String, Long> slot(String what) {
         String[] words = what.split(" ", 2);
         return what.equals("none") ? Map.of() : Map.of(words[0], Long.parseLong(words[1]));
     }
 
-    /// `53300 sorry, …`, or `ok`.
+    /// Parses an SQLSTATE and a message, or `ok`.
     private static Optional<String[]> answer(String what) {
         return what.equals("ok") ? Optional.empty() : Optional.of(what.split(" ", 2));
     }
 
-    /// `wait for NAME`, whom nobody is called, or `are confirmed`.
+    /// Parses `wait for NAME`, where no standby has that name, or `are confirmed`.
     private static Optional<Readiness.Unconfirmed> commits(String what) {
         return what.startsWith("wait for ")
                 ? Optional.of(
@@ -175,7 +175,7 @@ public final class ServerScript {
             case "read-only" ->
                 Optional.of(new Trouble(Reason.READ_ONLY_FILE_SYSTEM, "its file system is mounted read-only"));
             case "sound" -> Optional.empty();
-            default -> throw new IllegalArgumentException("no such disk: " + what);
+            default -> throw new IllegalArgumentException("unknown disk state: " + what);
         };
     }
 

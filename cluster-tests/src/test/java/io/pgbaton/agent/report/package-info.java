@@ -1,4 +1,5 @@
-/// Reports what was seen: heartbeats, and one event for each change, also over a restart of the agent.
+/// Drives the agent's event reporting from transcripts. It is in the agent's package to reach package-private
+/// types.
 @NullMarked
 package io.pgbaton.agent.report;
 

@@ -6,8 +6,7 @@ import io.pgbaton.simulation.time.Scheduler;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/// How one program at one place reaches the bus: a request that is carried there and an answer that is carried
-/// back, each late or never.
+/// One process's connection to Kafka. Each request and each response can be delayed or lost.
 public final class BusLink {
 
     private static final long RETRY = 60_000_000L;
@@ -34,7 +33,7 @@ public final class BusLink {
         return program;
     }
 
-    /// Asks once. `done` gets what the bus answered, if that arrives.
+    /// Sends one request without retries. `done` receives the response if it arrives.
     public <T> void ask(Supplier<T> atTheBus, Consumer<T> done) {
         network.sendOnce(place, SimulatedBus.PLACE, () -> {
             if (bus.isUp()) {
@@ -44,8 +43,8 @@ public final class BusLink {
         });
     }
 
-    /// An idempotent producer: tries until `patience` is over, takes effect once, and is acknowledged when an
-    /// answer comes back within it.
+    /// Simulates an idempotent producer: retries until `timeout`, takes effect at most once, and is acknowledged if
+    /// a response arrives in time.
     public <T> void deliver(Supplier<T> atTheBus, long patience, Consumer<T> acknowledged) {
         new Delivery<>(atTheBus, program.clock().nanos() + patience, acknowledged).attempt();
     }
@@ -58,7 +57,7 @@ public final class BusLink {
         private boolean over;
         private T answer;
 
-        @SuppressWarnings("NullAway.Init") // the answer is read only once it landed
+        @SuppressWarnings("NullAway.Init") // the response is read only after the operation was applied
         Delivery(Supplier<T> effect, long deadline, Consumer<T> acknowledged) {
             this.effect = effect;
             this.deadline = deadline;
@@ -89,7 +88,7 @@ public final class BusLink {
         }
     }
 
-    /// A fetch that waits at the bus until there is something to read, then brings it.
+    /// Sends a fetch that waits at the broker until records are available.
     <R> void fetch(SimulatedTopic<R> topic, int position, int most, Consumer<SimulatedTopic.Batch<R>> arrived) {
         network.sendOnce(place, SimulatedBus.PLACE, () -> answerWhenThereIs(topic, position, most, arrived));
     }

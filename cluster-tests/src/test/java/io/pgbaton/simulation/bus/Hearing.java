@@ -9,7 +9,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Which records of one topic count for one reader, by production's rule D3.
+/// Filters one topic's records for one reader with the production implementation of rule D3.
 public final class Hearing {
 
     private final Topic topic;

@@ -20,8 +20,8 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The brokers, as one place that is there or not. What it acknowledged it keeps. The decision log's
-/// transactional id belongs to whoever asked for it last; an older holder is refused.
+/// Simulates the Kafka cluster as a single endpoint that is up or down and keeps what it acknowledged. The decision
+/// log's transactional ID belongs to the producer that initialized it last, and older producers are fenced.
 public final class SimulatedBus {
 
     public static final String PLACE = "bus";
@@ -30,7 +30,7 @@ public final class SimulatedBus {
     private static final int COPIED = 50;
     private static final long TRANSACTION_TIMEOUT = 15_000_000_000L;
 
-    /// What its clock said when the simulation began, in milliseconds since 1970.
+    /// The broker's clock at the start of the simulation, in epoch milliseconds.
     private static final long BEGAN = 1_800_000_000_000L;
 
     private final Scheduler scheduler;
@@ -46,8 +46,8 @@ public final class SimulatedBus {
     private int epoch;
     private @Nullable Transaction open;
 
-    /// `fences` is false for a broker that lets an older holder of the transactional id write on, `heedsAll` is
-    /// true where readers do not ask who has signed.
+    /// If `fences` is false, an older holder of the transactional ID can keep writing. If `acceptsAll` is true,
+    /// readers do not check signatures.
     public record Ways(boolean fences, boolean heedsAll) {}
 
     public SimulatedBus(Scheduler scheduler, ClusterId cluster, Ways ways) {
@@ -61,7 +61,7 @@ public final class SimulatedBus {
         this.events = new SimulatedTopic<>(Topic.EVENTS, cluster, clock);
     }
 
-    /// For one reader.
+    /// Returns a filter for one reader.
     public Hearing hearing(SimulatedTopic<?> topic) {
         return new Hearing(topic.topic(), new BusClock(clock), ways.heedsAll());
     }
@@ -70,12 +70,12 @@ public final class SimulatedBus {
         return cluster;
     }
 
-    /// Who gets the answers to a freeze past the log, which no real bus does.
+    /// Registers a reader that receives freeze responses ahead of the topic's order, which real Kafka never does.
     public void onAnswer(Consumer<Report> reader) {
         overtaking.add(reader);
     }
 
-    /// A report is appended; what is read past the log is read now.
+    /// Appends a report, and passes a freeze response to the readers that bypass the topic.
     public int append(Report report) {
         if (report instanceof FreezeAnswer) {
             List.copyOf(overtaking).forEach(reader -> reader.accept(report));
@@ -83,9 +83,8 @@ public final class SimulatedBus {
         return heartbeats.append(report);
     }
 
-    /// Somebody copies the records that are the cluster's last ones now to where they do not belong: under another
-    /// key, or into another partition. Each run does so once more. `everywhere`: readers heed records wherever they
-    /// stand.
+    /// Returns an action that copies the cluster's latest records to a wrong key or partition each time it runs. If
+    /// `everywhere` is true, readers accept misplaced records.
     public Runnable astray(boolean everywhere) {
         Runnable reports = astray(heartbeats, Report.class, everywhere);
         Runnable decided = astray(decisions, Decision.class, everywhere);
@@ -102,7 +101,7 @@ public final class SimulatedBus {
         return () -> heeded.forEach(topic::append);
     }
 
-    /// As every reader judges it.
+    /// Applies the production check that every reader uses.
     private <R> boolean isHeededAstray(R record, Class<R> type) {
         byte[] key = cluster.name().getBytes(StandardCharsets.UTF_8);
         byte[] another = "another".getBytes(StandardCharsets.UTF_8);
@@ -145,7 +144,7 @@ public final class SimulatedBus {
         return events;
     }
 
-    /// `initTransactions`: the older owner's open transaction is over, and so is its right to write (rule O1).
+    /// Simulates `initTransactions`, which aborts the previous owner's open transaction and fences it (rule O1).
     public int takeOver() {
         if (ways.fences()) {
             abort(open);
@@ -157,7 +156,8 @@ public final class SimulatedBus {
         return ways.fences() && holder != epoch;
     }
 
-    /// Appends within a new transaction; null when an older owner asks. The broker ends it when nobody does.
+    /// Appends in a new transaction, or returns null if the producer is fenced. The broker aborts it after a
+    /// timeout.
     public @Nullable Transaction begin(int holder, List<Decision> written) {
         if (isFenced(holder)) {
             return null;
@@ -170,7 +170,7 @@ public final class SimulatedBus {
         return begun;
     }
 
-    /// The offset after the transaction, zero when it was ended by somebody else.
+    /// Returns the offset after the transaction, or zero if it was already aborted.
     public int commit(Transaction transaction, List<ClusterEvent> told) {
         if (!transaction.isOver()) {
             transaction.commit();
@@ -180,7 +180,7 @@ public final class SimulatedBus {
         return transaction.isCommitted() ? decisions.end() : 0;
     }
 
-    /// Somebody's open transaction: nobody reads behind it until it ends.
+    /// Simulates another client's open transaction, which blocks readers until it ends.
     public void holdReaders(long nanos) {
         Transaction strange = new Transaction();
         decisions.ended(strange);

@@ -10,8 +10,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// One partition of a topic: records in the order that decides. A record may belong to a transaction; readers see
-/// nothing behind the first one that is still open.
+/// One partition of a topic. A record may belong to a transaction, and readers see nothing after the first open
+/// transaction.
 public final class SimulatedTopic<R> {
 
     private final Topic topic;
@@ -30,24 +30,23 @@ public final class SimulatedTopic<R> {
         this.clock = clock;
     }
 
-    /// `transaction` is null for a record that stands by itself; `written` is null for a transaction's end
-    /// marker.
+    /// `transaction` is null for a non-transactional record, and `written` is null for a transaction marker.
     private record Entry<R>(
             @Nullable Written<R> written, @Nullable Transaction transaction, long millis) {}
 
-    /// A record where it stands; `millis` is when the bus took it.
+    /// A record with its offset and the broker's append time.
     record Placed<R>(Written<R> written, int offset, long millis) {}
 
-    /// What a reader gets: the records up to `next`, where it goes on. `generation` stands for the topic ID.
+    /// The records before `next`, where the reader continues. `generation` represents the topic ID.
     public record Batch<R>(List<Placed<R>> placed, int next, int generation) {
 
-        /// All of them, whoever has written them.
+        /// Returns all records, without checking signatures.
         public List<R> records() {
             return placed.stream().map(each -> each.written().record()).toList();
         }
     }
 
-    /// Signed by who has to say such things. The offset after the record.
+    /// Appends a record signed by its authorized sender, and returns the offset after it.
     public int append(R record) {
         return add(sign(record), null);
     }
@@ -64,12 +63,12 @@ public final class SimulatedTopic<R> {
         return new Written.Signature(who, new ReplayWatch.Stamp(1, ++signed, clock.millis()));
     }
 
-    /// By somebody who has no keys; or who has those of `thief`, and speaks for others.
+    /// Appends a record that is unsigned, or signed by `wrongSigner`, which is not authorized to send it.
     public void forge(R record, @Nullable Identity thief) {
         add(new Written<>(record, thief == null ? null : signature(thief)), null);
     }
 
-    /// Somebody writes once more what stands there, signature and all. He reads what is not committed, too.
+    /// Appends a copy of the record at `offset` with its signature, even if the original was not committed.
     public void copy(int offset) {
         Written<R> found = entries.get(offset).written();
         if (found != null) {
@@ -77,7 +76,7 @@ public final class SimulatedTopic<R> {
         }
     }
 
-    /// How much was ever written.
+    /// Returns the number of entries ever written.
     public int size() {
         return entries.size();
     }
@@ -92,7 +91,7 @@ public final class SimulatedTopic<R> {
         return entries.size();
     }
 
-    /// The transaction's end stands in the log too, and what it held back may be read now.
+    /// Appends the transaction marker, which releases the records that the transaction held back.
     public void ended(Transaction transaction) {
         add(null, transaction);
     }
@@ -134,7 +133,7 @@ public final class SimulatedTopic<R> {
         return transaction == null || transaction.isOver();
     }
 
-    /// A parked fetch: run once when there is something new.
+    /// Parks a fetch until new records are available.
     public void awaitMore(Runnable wake) {
         waiting.add(wake);
     }

@@ -6,7 +6,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.function.Consumer;
 
-/// A consumer of one topic: fetches ahead of the program that reads, and asks again when an answer stays away.
+/// A consumer of one topic. It prefetches records and retries when a response is lost.
 public final class TopicReader<R> {
 
     private static final long ASK_AGAIN = 700_000_000L;
@@ -58,14 +58,14 @@ public final class TopicReader<R> {
         arrived.run();
     }
 
-    /// What has come so far, and counts.
+    /// Returns the authorized records that have arrived.
     public List<R> poll() {
         List<R> records = new ArrayList<>();
         poll(records::add, () -> {});
         return records;
     }
 
-    /// The same; `lost` runs before the first record of a new topic.
+    /// Passes each record to `each`. `lost` runs before the first record of a recreated topic.
     public void poll(Consumer<R> each, Runnable lost) {
         while (!fetched.isEmpty()) {
             SimulatedTopic.Batch<R> batch = fetched.remove();
@@ -78,7 +78,7 @@ public final class TopicReader<R> {
         }
     }
 
-    /// The offset up to which all was polled.
+    /// Returns the offset after the last polled record.
     public int position() {
         return position;
     }

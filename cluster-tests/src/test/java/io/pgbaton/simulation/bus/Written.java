@@ -13,8 +13,8 @@ import io.pgbaton.credentials.record.RecordHead;
 import io.pgbaton.credentials.record.ReplayWatch;
 import org.jspecify.annotations.Nullable;
 
-/// A record with its signature. In place of keys it says who has signed it: nobody but who it is makes one, and
-/// whoever copies a record copies that, too.
+/// A record with a simulated signature. The signature names its signer instead of using keys: it cannot be forged,
+/// and it is copied with the record.
 final class Written<R> {
 
     private static final String FLEET = "simulated";
@@ -23,7 +23,6 @@ final class Written<R> {
     private final @Nullable Signature signature;
     private @Nullable RecordHead head;
 
-    /// Who has signed, and when.
     record Signature(Identity who, ReplayWatch.Stamp stamp) {}
 
     Written(R record, @Nullable Signature signature) {
@@ -40,7 +39,7 @@ final class Written<R> {
         return signature;
     }
 
-    /// What production's rule looks at.
+    /// Returns the fields that the production permission check reads.
     RecordHead head(Topic topic) {
         RecordHead known = head;
         if (known == null) {
@@ -50,7 +49,7 @@ final class Written<R> {
         return known;
     }
 
-    /// Who has to say such things.
+    /// Returns the identity that is authorized to send `record`.
     static Identity speakerOf(Object record, io.pgbaton.contracts.id.ClusterId cluster) {
         NodeId node = switch (record) {
             case Heartbeat said -> said.node();

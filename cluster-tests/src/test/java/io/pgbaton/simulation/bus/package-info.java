@@ -1,5 +1,5 @@
-/// Kafka as the protocol needs it: one log, transactions that hold readers back, an owner that fences the older
-/// one.
+/// Simulates the Kafka features that the protocol depends on: ordered partitions, transactions that block readers,
+/// and producer fencing.
 @NullMarked
 package io.pgbaton.simulation.bus;
 

@@ -22,8 +22,8 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
-/// What must hold at every instant: one writable server, one node a term, no promotion below a promise, no
-/// acknowledged commit lost but as declared.
+/// Checks the safety invariants at every instant: at most one writable server, one primary per term, no promotion
+/// below a promise, and no loss of acknowledged commits beyond the documented limits.
 public final class Invariants implements SimulatedPostgres.Happenings, AgentEnvironment.Notices {
 
     private static final int KEPT = 20_000;
@@ -48,8 +48,8 @@ public final class Invariants implements SimulatedPostgres.Happenings, AgentEnvi
     private long confirmations;
     private long promotions;
 
-    /// `guardMargin` is how long a guard may take, in nanoseconds; `tells` keeps the last events in words; it
-    /// costs half of the speed.
+    /// `guardMargin` is the guard's maximum reaction time in nanoseconds. `tracing` records the latest events as
+    /// text, which halves the speed.
     public Invariants(Scheduler scheduler, Supplier<ClusterView> view, long guardMargin, boolean tells) {
         this.scheduler = scheduler;
         this.view = view;
@@ -57,10 +57,10 @@ public final class Invariants implements SimulatedPostgres.Happenings, AgentEnvi
         this.tells = tells;
     }
 
-    /// A call of `pg_promote` by an agent, in which run of the server.
+    /// An agent's call of `pg_promote`, with the server incarnation that received it.
     private record Called(Term term, int life, LostCommits.Way way) {}
 
-    /// What a candidate fetched for its promotion under `term`, in which run of its server.
+    /// The WAL tail that a candidate fetched for its promotion under `term`, with its server's incarnation.
     private record Tail(Term term, Wal log, int life) {}
 
     public void watch(SimulatedHost host) {
@@ -71,7 +71,7 @@ public final class Invariants implements SimulatedPostgres.Happenings, AgentEnvi
         return commits;
     }
 
-    /// Those of them that standbys had to have first.
+    /// Returns the number of commits that waited for standbys.
     public long confirmations() {
         return confirmations;
     }
@@ -85,7 +85,7 @@ public final class Invariants implements SimulatedPostgres.Happenings, AgentEnvi
         return losses.commits();
     }
 
-    /// Changes of primary that lost any.
+    /// Returns the number of promotions that lost commits.
     public long lossyPromotions() {
         return losses.lossy();
     }
@@ -94,23 +94,24 @@ public final class Invariants implements SimulatedPostgres.Happenings, AgentEnvi
         return List.copyOf(story);
     }
 
-    /// What S1 does not cover: until then this server may be writable beside another.
+    /// Exempts a server from S1 until `until`, for cases that the rule does not cover.
     public void excuse(NodeId node, long until) {
         excusedUntil.merge(node, until, Math::max);
     }
 
-    /// `pg_promote` by hand in this run of the server: once it is writable, the guard has its margin to end it.
+    /// Records a manual `pg_promote` in this server incarnation. Once it is writable, the guard must stop it within
+    /// its margin.
     public void promotedByHand(NodeId node, int life) {
         byHand.put(node, life);
         losses.tampered();
     }
 
-    /// Old files were put in the place of a standby's.
+    /// Records that a standby's data directory was replaced with an old backup.
     public void backupRestored() {
         losses.tampered();
     }
 
-    /// After every event.
+    /// Runs after every event.
     public void check() {
         SimulatedHost writer = null;
         for (SimulatedHost host : hosts) {
@@ -137,7 +138,7 @@ public final class Invariants implements SimulatedPostgres.Happenings, AgentEnvi
         }
     }
 
-    /// From now on this is run with every step that an agent has chosen, before it is taken.
+    /// Sets a hook that runs after an agent has chosen a step and before it executes the step.
     public void ambush(BiConsumer<NodeId, Object> what) {
         ambush = what;
     }
@@ -161,21 +162,22 @@ public final class Invariants implements SimulatedPostgres.Happenings, AgentEnvi
         Standing standing = hostOf(node).disk().standing;
         if (!standing.mayPromote(term)) {
             throw new Violation("S2: " + node + " calls pg_promote under term " + term + ", having promised "
-                    + standing.promised() + " and given up " + standing.fenced());
+                    + standing.promised() + " and fenced " + standing.fenced());
         }
         tell("agent " + node, "calls pg_promote under term " + term);
     }
 
-    /// By the word of the decision log; what it does not speak of any more is not judged.
+    /// Classifies a promotion by the current view. One that the view does not describe is exempt from the lag
+    /// limit.
     private LostCommits.Way wayTo(NodeId node, Term term) {
         ClusterView now = view.get();
         if (!now.term().equals(term) || !now.isPrimary(node) || !(now.phase() instanceof Phase.Promoting promoting)) {
-            return LostCommits.Way.ASKED_FOR;
+            return LostCommits.Way.REQUESTED;
         }
         if (promoting.cause() == Reason.LOSS_ACCEPTED) {
             return LostCommits.Way.LOSS_ACCEPTED;
         }
-        return BY_OPERATOR.contains(promoting.cause()) ? LostCommits.Way.ASKED_FOR : LostCommits.Way.AUTOMATIC;
+        return BY_OPERATOR.contains(promoting.cause()) ? LostCommits.Way.REQUESTED : LostCommits.Way.AUTOMATIC;
     }
 
     @Override
@@ -194,7 +196,8 @@ public final class Invariants implements SimulatedPostgres.Happenings, AgentEnvi
         Tail saved = rescue.remove(node);
         boolean byHandNow = Integer.valueOf(server.program().life()).equals(byHand.get(node));
         Called call = called.remove(node);
-        // a host that stood still through the next election may complete a promotion of old: nobody follows it
+        // a host that was suspended during the next election may complete an outdated promotion, which no node
+        // follows
         if (promoted
                 && call != null
                 && call.life() == server.program().life()
@@ -228,7 +231,7 @@ public final class Invariants implements SimulatedPostgres.Happenings, AgentEnvi
 
     @Override
     public void broke(NodeId node) {
-        tell("server " + node, "is gone");
+        tell("server " + node, "is down");
         hosts.stream()
                 .filter(host -> host.node().equals(node))
                 .forEach(host -> host.agent().watchBroke());

@@ -4,9 +4,9 @@ import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.simulation.server.Wal;
 import org.jspecify.annotations.Nullable;
 
-/// What commits a change of primary loses that had been acknowledged: none when the old primary's tail was fetched,
-/// of what the old primary had told the bus no more than the declared lag when nobody asked for it, and none that
-/// standbys had confirmed (rule S3), unless a person accepted that.
+/// Checks which acknowledged commits a promotion loses. None may be lost if the old primary's WAL tail was fetched.
+/// An automatic promotion may lose at most the lag limit, measured from the position reported to Kafka. No commit
+/// that standbys confirmed may be lost unless an operator accepted the loss (rule S3).
 final class LostCommits {
 
     private final long maximumLag;
@@ -22,11 +22,11 @@ final class LostCommits {
         this.maximumLag = maximumLag;
     }
 
-    /// How a node came to be primary.
+    /// Why a node became the primary.
     enum Way {
         AUTOMATIC,
         AUTOMATIC_WITH_TAIL,
-        ASKED_FOR,
+        REQUESTED,
         LOSS_ACCEPTED
     }
 
@@ -34,7 +34,7 @@ final class LostCommits {
         return commits;
     }
 
-    /// Changes of primary that lost at least one.
+    /// Returns the number of promotions that lost at least one commit.
     long lossy() {
         return lossy;
     }
@@ -48,8 +48,8 @@ final class LostCommits {
         }
     }
 
-    /// Somebody promoted a standby by hand, or put old files in its place: what it confirmed, or the end of its log,
-    /// proves nothing any more.
+    /// Records that a standby was promoted manually or restored from a backup, so its confirmations and WAL
+    /// position prove nothing.
     void tampered() {
         tampered = true;
     }
@@ -66,7 +66,7 @@ final class LostCommits {
         if (safe != null && !log.contains(safe)) {
             if (way != Way.LOSS_ACCEPTED && !tampered) {
                 throw new Violation("S3: n" + node + " became primary without the commit at " + safe.end()
-                        + ", which standbys had confirmed: its log parts at "
+                        + ", which standbys had confirmed: its WAL diverges at "
                         + log.fork(safe).end());
             }
             confirmed = null;
@@ -86,8 +86,8 @@ final class LostCommits {
                     + kept.end() + " to " + last.end());
         }
         if (way == Way.AUTOMATIC && told - kept.end() > maximumLag) {
-            throw new Violation("F6: n" + node + " was promoted by itself and lacks " + (told - kept.end())
-                    + " bytes of what the old primary had told, the limit is " + maximumLag);
+            throw new Violation("F6: n" + node + " was promoted automatically and lacks " + (told - kept.end())
+                    + " bytes of the WAL that the old primary had reported; the limit is " + maximumLag);
         }
         lossy++;
         for (Wal at = last; at != null && at != kept; at = at.before()) {

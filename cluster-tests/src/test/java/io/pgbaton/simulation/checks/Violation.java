@@ -1,6 +1,6 @@
 package io.pgbaton.simulation.checks;
 
-/// Something that must never happen did, at this moment of a simulation.
+/// Thrown when the simulation violates an invariant.
 public final class Violation extends RuntimeException {
 
     private static final long serialVersionUID = 1;

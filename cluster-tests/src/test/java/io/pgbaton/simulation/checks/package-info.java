@@ -1,4 +1,4 @@
-/// What must hold after every event.
+/// The invariants that are checked after every event.
 @NullMarked
 package io.pgbaton.simulation.checks;
 

@@ -123,7 +123,7 @@ final class ControlPlaneDrills {
         primary.boot();
     }
 
-    /// The primary has only the bus route, and loses it just before another service takes over.
+    /// The primary has only the Kafka route, and loses it just before another service takes over.
     void ownerChangesLate() {
         faults.cutFromPeers(primary);
         cluster.run(Duration.ofNanos(chance.millis(5_000, 5_800)));

@@ -13,11 +13,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.BiConsumer;
 
-/// Faults in the order that hurts most, at times left to chance: each is what one rule is for. Without that
-/// rule it ends in two writable servers, or in none; with all rules in neither.
-@SuppressWarnings("ImmutableEnumChecker") // a story has no state of its own
+/// Worst-case sequences of faults with random timing, each aimed at one rule. Without that rule, a drill ends with
+/// two writable servers or none.
+@SuppressWarnings("ImmutableEnumChecker") // the scenarios are stateless
 public enum Drill {
-    /// The primary's heartbeats arrive, but the service reads them late; its standbys have lost it.
+    /// The primary's heartbeats reach Kafka, but the service reads them late, and the standbys cannot reach the
+    /// primary.
     READER_LAGS((cluster, chance) -> {
         Faults faults = new Faults(cluster, List.of());
         SimulatedHost primary = cluster.host(cluster.primary());
@@ -27,7 +28,8 @@ public enum Drill {
         hearsLate(cluster, primary);
         cluster.run(millis(chance, 12_000, 16_000));
     }),
-    /// The primary loses the bus and goes on by its peers; then the bus is back, is read late, and the peers go.
+    /// The primary loses Kafka and continues on peer grants. Then Kafka returns but is read late, and the peers are
+    /// lost.
     ROUTES_CHANGE((cluster, chance) -> {
         Faults faults = new Faults(cluster, List.of());
         SimulatedHost primary = cluster.host(cluster.primary());
@@ -40,7 +42,7 @@ public enum Drill {
         faults.cutFromPeers(primary);
         cluster.run(millis(chance, 5_000, 10_000));
     }),
-    /// The primary lives by its peers' grants alone, and one of them is started again with its host.
+    /// The primary depends on peer grants alone, and the peers' hosts reboot.
     GRANTOR_RESTARTS((cluster, chance) -> {
         Faults faults = new Faults(cluster, List.of());
         SimulatedHost primary = cluster.host(cluster.primary());
@@ -53,7 +55,7 @@ public enum Drill {
         });
         cluster.run(millis(chance, 4_000, 8_000));
     }),
-    /// The server hangs; its agent sees it and falls asleep before it acts; the server goes on.
+    /// The server hangs. Its agent detects that but is suspended before it acts, and the server resumes.
     HANGS_AND_GOES_ON((cluster, chance) -> {
         SimulatedHost primary = cluster.host(cluster.primary());
         cluster.invariants().ambush((node, step) -> {
@@ -67,8 +69,7 @@ public enum Drill {
         cluster.run(millis(chance, 3_000, 6_000));
         primary.agent().program().goOn();
     }),
-    /// The primary is cut off and writes on; when it comes back its `pg_rewind` sees nothing to do, today and
-    /// always.
+    /// The primary is isolated and keeps writing. When it returns, every `pg_rewind` finds nothing to do.
     REWINDS_IN_VAIN((cluster, chance) -> {
         SimulatedHost primary = cluster.host(cluster.primary());
         cluster.hosts().forEach(host -> host.disk().idleRewind = true);
@@ -76,7 +77,7 @@ public enum Drill {
         cluster.run(millis(chance, 9_000, 15_000));
         cluster.heal(primary.node());
     }),
-    /// A standby is cut off, and the log that it needs is gone when it comes back.
+    /// A standby is isolated, and the WAL that it needs is recycled before it returns.
     LOG_IS_GONE((cluster, chance) -> {
         SimulatedHost primary = cluster.host(cluster.primary());
         SimulatedHost standby = others(cluster, primary).getFirst();
@@ -85,14 +86,14 @@ public enum Drill {
         cluster.hosts().forEach(host -> host.server().recycle());
         cluster.heal(standby.node());
     }),
-    /// The primary is asked to stop, which takes its time.
+    /// Repeated switchovers, in which the primary takes time to stop.
     HANDS_OVER((cluster, chance) -> {
         for (int times = 0; times < 3; times++) {
             cluster.ask(new Request.Switchover(null));
             cluster.run(millis(chance, 2_000, 6_000));
         }
     }),
-    /// D2: a second agent under the primary's node id says that it has given every term up.
+    /// Rule D2: a second agent with the primary's node ID reports that it has released every term.
     SECOND_AGENT((cluster, chance) -> {
         DuplicateAgent twin = DuplicateAgent.fenced(cluster.scheduler(), cluster.bus(), cluster.primary());
         twin.speak(Long.MAX_VALUE);
@@ -100,11 +101,11 @@ public enum Drill {
         twin.silence();
         cluster.run(millis(chance, 3_000, 6_000));
     }),
-    /// D1: the records of a primary that is gone are copied on and on to where they do not belong.
+    /// Rule D1: the records of a lost primary are repeatedly copied to wrong keys and partitions.
     MISPLACED_RECORDS((cluster, chance) -> {
         SimulatedHost primary = cluster.host(cluster.primary());
         boolean[] over = {false};
-        // until it goes by the last set of standbys that its commits wait for: before, one may be missed (rule F5)
+        // wait until the primary uses the final synchronous set; before that, a standby may be required (rule F5)
         cluster.run(millis(chance, 2_000, 4_000));
         primary.powerOff();
         cluster.scheduler().after(chance.millis(0, 1_000), () -> Faults.copyAstray(cluster, over));
@@ -115,8 +116,8 @@ public enum Drill {
         over[0] = true;
         primary.boot();
     }),
-    /// D3: somebody without keys has the primary give its term up, promotes others, and says again what was
-    /// said. The primary hears of it late.
+    /// Rule D3: a client without keys forges releases and promotions and replays records. The primary reads them
+    /// late.
     STRANGER_WRITES((cluster, chance) -> {
         SimulatedHost primary = cluster.host(cluster.primary());
         boolean[] over = {false};
@@ -134,7 +135,7 @@ public enum Drill {
         over[0] = true;
         cluster.run(millis(chance, 2_000, 6_000));
     }),
-    /// D2: the whole cluster is started again, and no agent finds its state directory; or the primary's alone.
+    /// Rule D2: all agents, or only the primary's, restart without their state directories.
     STATE_LOST((cluster, chance) -> {
         Faults faults = new Faults(cluster, List.of());
         boolean all = chance.percent(50);
@@ -146,7 +147,7 @@ public enum Drill {
         hosts.forEach(host -> faults.loseState(host, chance.of(List.of(NodeDisk.Loss.values()))));
         cluster.run(millis(chance, 1_000, 20_000));
     }),
-    /// The whole agent falls asleep while its server goes on.
+    /// The agent is suspended while its server keeps running.
     AGENT_SLEEPS((cluster, chance) -> {
         Faults faults = new Faults(cluster, List.of());
         SimulatedHost primary = cluster.host(cluster.primary());
@@ -157,8 +158,8 @@ public enum Drill {
         cluster.run(millis(chance, 5_000, 12_000));
         primary.agent().program().goOn();
     }),
-    /// A candidate falls asleep between "the lease is good" and `pg_promote`; its server is killed, somebody
-    /// starts it again, another node is promoted; then it wakes.
+    /// A candidate's agent is suspended between the lease check and `pg_promote`. Its server is killed and
+    /// restarted manually, and another node is promoted. Then the agent resumes.
     SLEEPS_BEFORE_THE_CALL((cluster, chance) -> {
         SimulatedHost lost = cluster.host(cluster.primary());
         NodeId[] asleep = {lost.node()};
@@ -180,7 +181,7 @@ public enum Drill {
         cluster.run(millis(chance, 500, 1_000));
         lost.boot();
     }),
-    /// A candidate hears of its promotion so late that another one was promoted meanwhile.
+    /// A candidate reads its promotion so late that another node has already been promoted.
     HEARS_LATE((cluster, chance) -> {
         SimulatedHost lost = cluster.host(cluster.primary());
         lost.powerOff();
@@ -199,7 +200,7 @@ public enum Drill {
         cluster.run(millis(chance, 12_000, 16_000));
         lost.boot();
     }),
-    /// The primary is cut off, and comes back while the election is open.
+    /// The primary loses Kafka and returns while the election is open.
     COMES_BACK((cluster, chance) -> {
         Faults faults = new Faults(cluster, List.of());
         SimulatedHost primary = cluster.host(cluster.primary());
@@ -208,7 +209,7 @@ public enum Drill {
         cluster.network().heal();
         cluster.run(millis(chance, 500, 1_000));
     }),
-    /// All standbys are gone for good, and the primary's server crashes.
+    /// All standbys are lost, and the primary's server crashes.
     ALONE((cluster, chance) -> {
         SimulatedHost primary = cluster.host(cluster.primary());
         others(cluster, primary).forEach(SimulatedHost::powerOff);
@@ -217,7 +218,7 @@ public enum Drill {
         cluster.runUntil(each -> primary.server().isWritable(), Duration.ofSeconds(60));
         others(cluster, primary).forEach(SimulatedHost::boot);
     }),
-    /// The primary is cut off from its peers first, and from the bus later.
+    /// The primary loses its peers first and Kafka later.
     CUT_OFF_TWICE((cluster, chance) -> {
         Faults faults = new Faults(cluster, List.of());
         SimulatedHost primary = cluster.host(cluster.primary());
@@ -238,8 +239,8 @@ public enum Drill {
         cluster.run(millis(chance, 5_000, 9_000));
         primary.boot();
     }),
-    /// Commits were confirmed by one standby that the service does not hear any more; the set has changed to
-    /// another, which is late, when the primary is lost.
+    /// The service loses contact with the standby that confirmed commits. The synchronous set changes to a lagging
+    /// standby, and then the primary is lost.
     SET_CHANGES((cluster, chance) -> {
         SimulatedHost primary = cluster.host(cluster.primary());
         List<SimulatedHost> others = others(cluster, primary);
@@ -260,8 +261,8 @@ public enum Drill {
         cluster.network().heal();
         primary.boot();
     }),
-    /// The owner of the partition stands still while it writes its choice; the next owner chooses another node;
-    /// then the first goes on writing.
+    /// The partition's owner is suspended while it writes its choice. The next owner chooses another node, and then
+    /// the first owner resumes.
     OWNER_STANDS((cluster, chance) -> {
         SimulatedHost primary = cluster.host(cluster.primary());
         boolean[] done = {false};
@@ -307,7 +308,7 @@ public enum Drill {
         cluster.network().heal();
     }
 
-    /// Acknowledgements come in time for the lease, and news of another primary too late to be of use.
+    /// Acknowledgments arrive in time to renew the lease, but news of another primary arrives too late to help.
     private static void hearsLate(SimulatedCluster cluster, SimulatedHost primary) {
         cluster.network().slow(SimulatedBus.PLACE, primary.place(), 1_700_000_000L);
     }

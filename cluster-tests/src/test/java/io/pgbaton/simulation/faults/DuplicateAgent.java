@@ -13,14 +13,14 @@ import io.pgbaton.simulation.server.DataFiles;
 import io.pgbaton.simulation.time.Scheduler;
 import java.util.List;
 
-/// A second agent under a node id that has one: somebody copied a configuration file to another host. It has a state
-/// directory and a server of its own, and says so.
+/// A second agent with an existing node ID, as when a configuration file is copied to another host. It has its own
+/// state directory and server, and reports them.
 public final class DuplicateAgent {
 
     private static final long INTERVAL = 500;
     private static final Term ALL = new Term(1_000_000);
     private static final long MILLION = 1_000_000L;
-    /// Further than anybody's.
+    /// A position ahead of every real node.
     private static final Lsn FAR = new Lsn(1L << 40);
 
     private final Scheduler scheduler;
@@ -45,7 +45,7 @@ public final class DuplicateAgent {
         this.boot = new Boot("twin-of-" + claims, scheduler.now(), "elsewhere").written();
     }
 
-    /// It has lost its server and says that no term is its own any more: a release in another's name (rule L4).
+    /// Returns a duplicate whose server is down and that reports every term as released (rule L4).
     public static DuplicateAgent fenced(Scheduler scheduler, SimulatedBus bus, NodeId claims) {
         return new DuplicateAgent(scheduler, bus, claims, server(ServerState.STOPPED, Role.STANDBY), ALL);
     }
@@ -65,7 +65,7 @@ public final class DuplicateAgent {
         silenced = true;
     }
 
-    /// Until then, twice a second.
+    /// Sends two heartbeats per second until the given time.
     public void speak(long until) {
         if (silenced || scheduler.now() >= until) {
             return;

@@ -1,6 +1,6 @@
 package io.pgbaton.simulation.faults;
 
-/// What can go wrong, each for a while; `weight` is how often.
+/// The kinds of temporary fault. `weight` is the relative frequency.
 public enum Fault {
     POSTMASTER_KILLED(6),
     SERVER_KILLED(3),

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/// Makes faults, and takes them back: each after its time, all at once when they end.
+/// Injects faults and reverts each after its duration, or all of them when the faults end.
 public final class Faults {
 
     private static final long MILLION = 1_000_000L;
@@ -52,7 +52,7 @@ public final class Faults {
         return made;
     }
 
-    /// One of them, somewhere, for some time.
+    /// Injects one allowed fault with a random target and duration.
     public void makeOne() {
         Fault fault = chance.of(BY_WEIGHT);
         for (int tries = 0; tries < 50 && !allowed.contains(fault); tries++) {
@@ -71,7 +71,7 @@ public final class Faults {
         return chance.of(List.copyOf(cluster.hosts()));
     }
 
-    /// Mostly short of a lease, sometimes much longer.
+    /// Returns a duration that is often shorter than a lease and sometimes much longer.
     private long someTime() {
         return chance.percent(50) ? chance.millis(20, 3_500) : chance.millis(1_000, 15_000);
     }
@@ -180,7 +180,7 @@ public final class Faults {
         cluster.scheduler().after(time, once);
     }
 
-    /// D2: somebody copied an agent's configuration; with a server of its own, or without.
+    /// Rule D2: starts a copy of an agent, with or without a running server.
     private void speakTwice(SimulatedHost host, long time) {
         DuplicateAgent twin = chance.percent(50)
                 ? DuplicateAgent.fenced(cluster.scheduler(), cluster.bus(), host.node())
@@ -194,13 +194,13 @@ public final class Faults {
         undo(time, twin::silence);
     }
 
-    /// D2: its agent is started again and is another installation, beside the same server.
+    /// Rule D2: restarts the agent as a new installation with the same server.
     void loseState(SimulatedHost host, NodeDisk.Loss loss) {
         host.agent().program().kill();
         host.disk().lose(loss, "after-" + cluster.scheduler().now());
     }
 
-    /// Its agent finds a state directory of an earlier time.
+    /// Restarts the agent later with an outdated copy of its state directory.
     private void restoreState(SimulatedHost host, long time) {
         NodeDisk.Kept kept = host.disk().copy();
         undo(time, () -> {
@@ -209,13 +209,13 @@ public final class Faults {
         });
     }
 
-    /// D1, again and again until it is `over`.
+    /// Rule D1: copies records to wrong places until `stopped` is set.
     static void copyAstray(SimulatedCluster cluster, boolean[] over) {
         boolean everywhere = cluster.settings().mutations().contains(Mutation.ANY_PLACE);
         repeat(cluster, cluster.bus().astray(everywhere), over);
     }
 
-    /// D3, the same way.
+    /// Rule D3: writes forged and replayed records until `stopped` is set.
     static void letStrangerWrite(SimulatedCluster cluster, boolean[] over) {
         repeat(cluster, new Stranger(cluster)::write, over);
     }
@@ -250,7 +250,7 @@ public final class Faults {
         }
     }
 
-    /// What S1 does not cover: a whole host that wakes, for as long as its guard may take.
+    /// S1 does not cover a resumed host until its guard has had time to react.
     private void standStill(SimulatedHost host, long time) {
         host.stand(true);
         undo(time, () -> {
@@ -275,7 +275,7 @@ public final class Faults {
                 .toList();
     }
 
-    /// Both ways, until the network is healed.
+    /// Cuts both directions until the network is healed.
     void cutFromPeers(SimulatedHost host) {
         cutBoth(host, otherHosts(host));
     }
@@ -291,7 +291,7 @@ public final class Faults {
         });
     }
 
-    /// Both ways, or one of them.
+    /// Cuts one or both directions.
     private void cutSome(String place, List<String> others, long time) {
         int ways = (int) chance.between(0, 3);
         for (String other : others) {
@@ -320,7 +320,7 @@ public final class Faults {
         undo(time, () -> cluster.network().slow(from, to, 0));
     }
 
-    /// Waits for an agent to choose a certain step, and strikes between its choice and its act.
+    /// Injects a fault after an agent has chosen a certain step and before it executes the step.
     private void ambush() {
         String awaited = chance.of(AMBUSHED);
         int after = (int) chance.between(0, 2);
@@ -335,7 +335,7 @@ public final class Faults {
     private void strike(SimulatedHost host) {
         long time = someTime();
         int how = (int) chance.between(0, 9);
-        cluster.tell("ambush on " + host.place() + " " + how + " for " + time / MILLION + " ms");
+        cluster.tell("intercepted a step on " + host.place() + " " + how + " for " + time / MILLION + " ms");
         switch (how) {
             case 0, 1, 2, 3 -> stop(host.agent().program(), time);
             case 4 -> host.agent().program().kill();
@@ -358,7 +358,7 @@ public final class Faults {
         cluster.services().start(service);
     }
 
-    /// `pg_promote` by hand: the guard ends it within one poll of its becoming writable.
+    /// Calls `pg_promote` manually. The guard stops the server within one poll after it becomes writable.
     private void promoteByHand(SimulatedHost host) {
         if (host.server().isUp() && host.server().inRecovery()) {
             cluster.invariants()
@@ -367,7 +367,7 @@ public final class Faults {
         }
     }
 
-    /// Somebody puts files of an earlier day in the place of a standby's.
+    /// Replaces a standby's data directory with an older copy.
     private void restoreBackup(SimulatedHost host, long time) {
         DataFiles backup = host.server().files().copy();
         undo(time, () -> {
@@ -379,7 +379,7 @@ public final class Faults {
         });
     }
 
-    /// From now on nothing is wrong any more.
+    /// Reverts all faults.
     public void end() {
         cluster.tell("faults end");
         cluster.invariants().ambush((_, _) -> {});

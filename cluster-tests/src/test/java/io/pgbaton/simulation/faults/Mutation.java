@@ -1,9 +1,9 @@
 package io.pgbaton.simulation.faults;
 
-/// A rule taken away, to see that the checks find it. Each is applied at a port of the simulation: production has
-/// no such switch.
+/// A disabled rule, used to verify that the invariant checks detect its absence. Each is applied at a boundary of
+/// the simulation; production code has no such switch.
 public enum Mutation {
-    /// F2: silence is believed without a marker.
+    /// F2: silence is trusted without a marker.
     NO_BARRIER,
     /// F1: the service waits a third of the lease.
     WAIT_LESS,
@@ -11,41 +11,41 @@ public enum Mutation {
     DOWN_DECIDES,
     /// F1: an election that opened before the silence was complete counts as the end of the lease.
     EARLY_ELECTION_DECIDES,
-    /// O4: readers take any view for one that follows theirs.
+    /// O4: readers accept any view as the successor of their own.
     NO_FIRST_WINS,
-    /// F10: the primary's return during an election is not seen.
+    /// F10: the primary's return during an election is ignored.
     NO_REAFFIRM,
-    /// F5: the fenced old primary's answers are not counted.
+    /// F5: the fenced old primary's responses are ignored.
     NO_FENCED_CANDIDATE,
-    /// F3: a promise is given while the own grant runs.
+    /// F3: an agent promises while its grant is still valid.
     IGNORE_GRANT,
     /// L7: a restart forgets the outstanding grant.
     FORGET_GRANT,
-    /// L1: an acknowledgement after the lapse counts.
+    /// L1: an acknowledgment after expiry renews the lease.
     LATE_ACK,
-    /// L1: an acknowledgement counts while only the peer route holds.
+    /// L1: an acknowledgment renews the lease while only the peer route holds.
     MIX_ROUTES,
-    /// L1c: the first acknowledgement of a term begins its lease, no claim is needed.
+    /// L1c: the first acknowledgment of a term starts the lease without a claim.
     FIRST_ACK,
     /// L3: no guard.
     NO_GUARD,
-    /// L4: the release is told before the server is gone.
+    /// L4: the release is reported before the server has stopped.
     RELEASE_EARLY,
     /// L5: an old primary's data directory has no `standby.signal`.
     NO_SIGNAL_AT_REST,
-    /// L6: the promotion is asked for over whatever connection there is.
+    /// L6: `pg_promote` is called over any available connection.
     ANY_CONNECTION,
-    /// F5, S3: a primary names a version before its standbys are waited for.
+    /// F5, S3: a primary reports a view version before commits wait for that view's standbys.
     QUORUM_UNPROVEN,
-    /// R2: a rewind counts as one by its exit status, and nobody remembers it.
+    /// R2: a rewind is trusted by its exit status and is not recorded.
     REWIND_BELIEVED,
-    /// F5, F6: however far behind, a standby is promoted.
+    /// F5, F6: a standby is promoted regardless of its lag.
     NO_LAG_LIMIT,
-    /// D2: whoever speaks under a node's id is believed, whichever agent it is.
+    /// D2: any agent that uses a node's ID is trusted.
     ANY_AGENT,
-    /// D1: a record counts wherever it stands.
+    /// D1: a record is accepted under any key and in any partition.
     ANY_PLACE,
-    /// D3: a record counts whoever has signed it, or nobody.
+    /// D3: a record is accepted with any signature or none.
     ANY_SIGNER,
     /// L8: the primary uses no grace period.
     NO_GRACE,
@@ -53,7 +53,7 @@ public enum Mutation {
     GRACE_NOT_AWAITED,
     /// L8: a majority extends the lease without a limit.
     GRACE_UNBOUNDED,
-    /// L8: a witness promises while its own grant runs.
+    /// L8: a witness promises while its grant is still valid.
     WITNESS_IGNORES_GRANT,
     /// L8: an agent that starts during an election votes as if it had promised nothing.
     VOTES_AFTER_RESTART,
@@ -69,10 +69,11 @@ public enum Mutation {
     SAMPLE_NOT_READ,
     /// O6: any offered view is restored at once.
     ANY_OFFER,
-    /// Not a rule but what hides the want of some: answers to a freeze stand in one log with the heartbeats, so
-    /// that who reads them has read those. With this they overtake.
+    /// Not a rule, but a property that masks some missing rules. Freeze responses share a partition with
+    /// heartbeats, so reading a response implies reading the earlier heartbeats. With this mutation, responses
+    /// overtake heartbeats.
     ANSWERS_OVERTAKE,
-    /// L1c: a claim that a service reads does not count as a heartbeat. It hides a wrong renewal, since who has
-    /// lost the bus route claims at once.
+    /// L1c: a claim does not count as a heartbeat. Counting it masks an incorrect renewal, because a primary that
+    /// loses the Kafka route claims immediately.
     CLAIMS_UNSEEN
 }

@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/// A rule taken away, the drill it is for, and within how many seeds that has to be found.
+/// Disabled rules, the drill that targets them, and the number of seeds within which a violation must be found.
 public record MutationCase(Set<Mutation> without, Optional<Drill> drill, int seeds) {
 
-    /// What CI runs.
+    /// The cases that CI runs.
     public static final List<MutationCase> ALL = List.of(
             new MutationCase(
                     Set.of(Mutation.NO_BARRIER, Mutation.ANSWERS_OVERTAKE), Optional.of(Drill.READER_LAGS), 20),
@@ -49,7 +49,7 @@ public record MutationCase(Set<Mutation> without, Optional<Drill> drill, int see
             new MutationCase(Set.of(Mutation.ANY_SIGNER), Optional.of(Drill.STRANGER_WRITES), 5),
             new MutationCase(Set.of(Mutation.ANY_CONNECTION), Optional.of(Drill.SLEEPS_BEFORE_THE_CALL), 150));
 
-    /// What only `./bench simulate --mutations` runs: found, but not soon.
+    /// The cases that need many seeds, which only `./bench simulate --mutations` runs.
     public static final List<MutationCase> SLOW =
             List.of(new MutationCase(Set.of(Mutation.NO_FIRST_WINS), Optional.of(Drill.OWNER_STANDS), 1000));
 

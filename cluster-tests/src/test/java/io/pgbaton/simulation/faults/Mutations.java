@@ -21,7 +21,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 
-/// The rules taken away in this run; usually none.
+/// The rules that are disabled in this run, usually none.
 public final class Mutations {
 
     private final Set<Mutation> all = EnumSet.noneOf(Mutation.class);
@@ -34,7 +34,7 @@ public final class Mutations {
         return !all.isEmpty() && all.contains(mutation);
     }
 
-    /// What a service reads, as it would without these rules; `view` is the one it knows.
+    /// Returns the records as a service would read them without these rules. `view` is its current view.
     public List<Inbound> asRead(List<Inbound> inbound, ClusterView view) {
         return all.isEmpty()
                 ? inbound
@@ -44,7 +44,7 @@ public final class Mutations {
                         .toList();
     }
 
-    /// What an agent or service makes of a decision that does not stand on the view it knows.
+    /// Returns how an agent or service reads a decision that is not based on its current view.
     public Decision asRead(Decision decision, ClusterView known) {
         if (!has(Mutation.NO_FIRST_WINS)
                 || !(decision instanceof Decision.ViewChanged changed)
@@ -142,7 +142,7 @@ public final class Mutations {
                 changed.explanation());
     }
 
-    /// As agents spoke before they said which installation they are.
+    /// Returns the report as an agent that sends no installation ID would write it.
     private static Report nameless(Report report) {
         return switch (report) {
             case Heartbeat said ->

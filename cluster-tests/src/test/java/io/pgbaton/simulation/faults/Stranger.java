@@ -31,9 +31,8 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Somebody who reads all of the bus and may write there what he likes, and has no keys (rule D3), or those of
-/// a node of another cluster: he speaks in the name of nodes and services, and writes again what they have
-/// said, also what they took back.
+/// A client that can read and write every topic but has no keys, or only those of another cluster's node (rule D3).
+/// It forges records of nodes and services, and replays their records, including aborted ones.
 final class Stranger {
 
     private static final Lsn FAR = new Lsn(1L << 40);
@@ -50,7 +49,7 @@ final class Stranger {
         this.chance = cluster.chance();
     }
 
-    /// A record of each topic, new or used.
+    /// Writes a forged and a replayed record to each topic.
     void write() {
         if (!bus.isUp()) {
             return;
@@ -76,7 +75,7 @@ final class Stranger {
         return chance.percent(70) ? null : new Identity.Node("simulated", new ClusterId("billing"), new NodeId(1));
     }
 
-    /// One of the last, or any.
+    /// Replays a record, usually a recent one.
     private void again(SimulatedTopic<?> topic) {
         long first = chance.percent(70) ? Math.max(0, topic.size() - LATEST) : 0;
         if (topic.size() > 0) {

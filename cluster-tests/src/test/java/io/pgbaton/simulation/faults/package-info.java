@@ -1,4 +1,4 @@
-/// What goes wrong, from a seed; and the rules taken away to see that the checks find it.
+/// Seeded fault injection, and mutations that disable rules to verify the invariant checks.
 @NullMarked
 package io.pgbaton.simulation.faults;
 

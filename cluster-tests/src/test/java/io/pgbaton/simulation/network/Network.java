@@ -7,8 +7,8 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
-/// Carries messages between places, in one direction at a time: a link may be cut one way only. A message is late,
-/// lost or there twice by chance; two of them may overtake each other.
+/// Delivers messages between addresses. Links are directional and can be cut in one direction. A message can be
+/// delayed, lost, duplicated or reordered.
 public final class Network {
 
     private static final long MICROS = 1_000;
@@ -40,7 +40,7 @@ public final class Network {
         cut.remove(new Link(from, to));
     }
 
-    /// Messages this way take up to `nanos` longer, each by itself; zero ends it.
+    /// Delays each message on this link by up to `nanos`. Zero removes the delay.
     public void slow(String from, String to, long nanos) {
         if (nanos == 0) {
             slow.remove(new Link(from, to));
@@ -60,7 +60,7 @@ public final class Network {
         cut.removeIf(link -> link.from().equals(place) || link.to().equals(place));
     }
 
-    /// From now on `percent` of all messages get lost, and each takes up to `nanos` longer.
+    /// Drops `percent` of all messages and delays each by up to `nanos`.
     public void disturb(int percent, long nanos) {
         lossPercent = percent;
         slowness = nanos;
@@ -77,7 +77,7 @@ public final class Network {
         return base + (most == 0 ? 0 : chance.between(0, most));
     }
 
-    /// A datagram: perhaps it arrives, perhaps twice.
+    /// Sends a datagram, which may be lost or duplicated.
     public void send(String from, String to, Runnable arrive) {
         if (!carries(from, to) || isLost()) {
             return;
@@ -88,14 +88,14 @@ public final class Network {
         }
     }
 
-    /// A message on a connection: once at most.
+    /// Sends a message that arrives at most once.
     public void sendOnce(String from, String to, Runnable arrive) {
         if (carries(from, to) && !isLost()) {
             deliver(from, to, arrive);
         }
     }
 
-    /// A message within a stream of bytes: what gets lost is sent again, so it is only late; a cut link ends it.
+    /// Sends a message over a TCP stream: loss causes a retransmission delay, and only a cut link drops it.
     public void stream(String from, String to, Runnable arrive) {
         if (!carries(from, to)) {
             return;

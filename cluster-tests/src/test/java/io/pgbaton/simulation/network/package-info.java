@@ -1,4 +1,4 @@
-/// Who reaches whom, how fast, and what gets lost.
+/// Simulates reachability, latency and message loss.
 @NullMarked
 package io.pgbaton.simulation.network;
 

@@ -14,7 +14,7 @@ import io.pgbaton.simulation.time.Chance;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// What an agent has around it: itself as configured, its host, and the others.
+/// The environment of a simulated agent: its configuration, its host and the rest of the simulation.
 public record AgentEnvironment(Self self, Host host, World world) {
 
     public record Self(ClusterId cluster, NodeId node, LeaseRules rules) {}
@@ -23,7 +23,7 @@ public record AgentEnvironment(Self self, Host host, World world) {
 
     public record World(Network network, Chance chance, Mutations mutations, Peers peers, Notices notices) {}
 
-    /// The other nodes, as this one reaches them over the network.
+    /// The other nodes, as this node reaches them over the network.
     public interface Peers {
         String place(NodeId node);
 
@@ -50,18 +50,18 @@ public record AgentEnvironment(Self self, Host host, World world) {
         void asked(Grants.Request request, @Nullable PrimaryPosition position, Consumer<Reply> answer);
     }
 
-    /// What the checks want to know of an agent.
+    /// Receives the agent actions that the invariant checks need.
     public interface Notices {
         /// `pg_promote` is about to be called under `term`.
         void promoting(NodeId node, io.pgbaton.contracts.id.Term term, long basedOn);
 
-        /// The tail of the old primary's log was fetched whole for a promotion under `term`: it ends with this record.
+        /// The old primary's whole WAL tail, which ends with `tail`, was fetched for a promotion under `term`.
         void rescued(NodeId node, io.pgbaton.contracts.id.Term term, Wal tail);
 
         /// A heartbeat of a writable server with this position has been stored.
         void told(NodeId node, long position);
 
-        /// A step was chosen and will be taken next.
+        /// A step was chosen and is executed next.
         void step(NodeId node, Object what);
     }
 }

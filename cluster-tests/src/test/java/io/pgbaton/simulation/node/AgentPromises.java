@@ -7,8 +7,8 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.function.UnaryOperator;
 
-/// What the agent has bound itself to. A change is on disk before anybody sees it; changes wait for each other, and
-/// the program may die while one is being written.
+/// The agent's durable promises. Each change is written to disk before it becomes visible. Changes are serialized,
+/// and the process may die during a write.
 final class AgentPromises {
 
     private final NodeDisk disk;
@@ -31,7 +31,7 @@ final class AgentPromises {
         return standing;
     }
 
-    /// What the guard gave up in this node's name is given up (rule L3).
+    /// Adopts a fence that the guard recorded for this node (rule L3).
     void heedGuard() {
         if (disk.fenced.isAbove(standing.fenced())) {
             change(known -> known.fence(disk.fenced), () -> {});
@@ -60,7 +60,7 @@ final class AgentPromises {
         }
         program.after(chance.between(disk.slowness / 2, disk.slowness), () -> {
             if (disk.full) {
-                // an agent that cannot bind itself ends, and says why
+                // an agent that cannot persist a promise exits
                 program.kill();
                 return;
             }

@@ -11,7 +11,7 @@ import io.pgbaton.simulation.server.Wal;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
-/// Keeps the lineage of the data directory on the agent's disk (rule R4).
+/// Maintains the data directory's lineage on the agent's disk (rule R4).
 final class Ancestry {
 
     private final AgentEnvironment around;
@@ -22,7 +22,7 @@ final class Ancestry {
         this.agent = agent;
     }
 
-    /// Before a promotion is called, so that one that crashed half-way counts too.
+    /// Runs before `pg_promote`, so that a promotion that crashes halfway is recorded too.
     void attempt(Term term) {
         Timeline from = own();
         change(known -> known.attempting(term, from));
@@ -33,7 +33,7 @@ final class Ancestry {
         change(known -> known.settled(now));
     }
 
-    /// The data directory is about to become another one.
+    /// Runs before the data directory is replaced.
     void forget() {
         change(_ -> Lineage.UNKNOWN);
     }
@@ -54,7 +54,7 @@ final class Ancestry {
         }
     }
 
-    /// Which own timeline is another one than the upstream's of that number.
+    /// Returns the local timeline that has the same number as the upstream's but a different history, if any.
     Optional<ClusterView.Opened> taken(DataFiles upstream, boolean trusting) {
         Lineage known = around.host().disk().lineage;
         TimelineHistory theirs = history(upstream);

@@ -9,8 +9,8 @@ import io.pgbaton.simulation.server.Wal;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Has commits wait for whom the view says, as the production shell does (rules F5, S3): a version is named when its
-/// set is heeded and enough of it have all that was written before.
+/// Applies the view's synchronous set as the production agent does (rules F5, S3). The agent reports a view version
+/// only when the server uses the set and enough of its standbys have all earlier WAL.
 final class CommitWishes {
 
     private final SimulatedPostgres server;
@@ -24,7 +24,7 @@ final class CommitWishes {
         this.mutations = mutations;
     }
 
-    /// Of a primary; to be asked again while it is false.
+    /// Called on a primary, and repeated until it returns true.
     boolean areMet(ClusterView view) {
         Optional<ClusterPolicy.Synchronous> wanted = view.policy().commitsWaitFor();
         if (wanted.isEmpty() || wanted.get().equals(inForce)) {
@@ -51,7 +51,7 @@ final class CommitWishes {
         return server.commits().have(wanted, end) >= wanted.required();
     }
 
-    /// Of a standby, and of a candidate: so that its first commit waits already.
+    /// Configures a standby or candidate, so that its first commit as primary is already synchronous.
     void prepare(ClusterView view) {
         inForce = null;
         view.policy().commitsWaitFor().ifPresent(this::configure);

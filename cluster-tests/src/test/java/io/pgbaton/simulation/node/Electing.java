@@ -16,7 +16,7 @@ import io.pgbaton.simulation.server.SimulatedPostgres;
 import io.pgbaton.simulation.time.Program;
 import org.jspecify.annotations.Nullable;
 
-/// Answers an election (rules F3, F4) as [FreezeReply] says.
+/// Responds to an election as [FreezeReply] decides (rules F3, F4).
 final class Electing {
 
     private static final long MILLION = 1_000_000L;
@@ -42,14 +42,14 @@ final class Electing {
         return answered;
     }
 
-    /// A connection opened ahead; it dies with the server's run it was opened to.
+    /// Opens a connection in advance. It is valid only for the current server incarnation.
     void keepSession() {
         if (server.isUp() && server.program().isRunning()) {
             session = server.program().life();
         }
     }
 
-    /// The run of the server that the kept connection belongs to.
+    /// Returns the server incarnation that the open connection belongs to.
     int session() {
         if (around.world().mutations().has(Mutation.ANY_CONNECTION)
                 || session != server.program().life()) {
@@ -137,11 +137,11 @@ final class Electing {
                 : FreezeAnswer.refused(cluster, node, election.term(), position(), refusal);
     }
 
-    /// A server that is told what blocks its replay says so: it is chosen last among those with the same log.
+    /// Reports a blocked replay, which ranks the node last among those with equal WAL.
     private FreezeAnswer.Position position() {
         FreezeAnswer.Position end = position(server.files());
         return server.isReplayBlocked()
-                ? new FreezeAnswer.Position(end.timeline(), end.flushed(), new Lsn(0), "a query is in its way")
+                ? new FreezeAnswer.Position(end.timeline(), end.flushed(), new Lsn(0), "a query conflicts with recovery")
                 : end;
     }
 

@@ -20,8 +20,8 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Carries the lease's questions and answers between the pure [LeaseClock] and [Grants] and the world: heartbeats
-/// acknowledged, claims, grants, the lease file.
+/// Connects the pure [LeaseClock] and [Grants] to the simulation: heartbeat acknowledgments, claims, grants and the
+/// lease file.
 final class LeaseKeeping {
 
     private static final long MILLION = 1_000_000L;
@@ -51,12 +51,12 @@ final class LeaseKeeping {
                 around.world().mutations().has(Mutation.FORGET_GRANT) ? Grants.NONE : Grants.atStart(rules, now());
     }
 
-    /// Rounded up: later than it is, never earlier.
+    /// Returns the time in milliseconds, rounded up so that it is never early.
     long now() {
         return (program.clock().nanos() + MILLION - 1) / MILLION;
     }
 
-    /// Rounded down.
+    /// Returns the time in milliseconds, rounded down.
     private long sending() {
         return program.clock().nanos() / MILLION;
     }
@@ -69,7 +69,7 @@ final class LeaseKeeping {
         return grants;
     }
 
-    /// L7: what the lease file that was found means; the term to give up, or none.
+    /// Rule L7: evaluates the lease file after a restart, and returns the term to fence, or `Term.NONE`.
     Term resume(Standing standing) {
         Optional<String> text = Optional.ofNullable(around.host().disk().lease).map(LeaseRecord::text);
         return switch (LeaseAfterRestart.from(text, standing, rules, boot(), now())) {
@@ -87,7 +87,7 @@ final class LeaseKeeping {
         return "boot-" + around.host().disk().booted;
     }
 
-    /// For a restart, before a heartbeat names it.
+    /// Stores the view for a restart, before a heartbeat reports it.
     void keep(ClusterView view) {
         if (!around.host().disk().full) {
             around.host().disk().view = view;
@@ -103,8 +103,8 @@ final class LeaseKeeping {
         around.host().disk().lease = null;
     }
 
-    /// Repeats itself while the agent lives: claims when a claim is due, asks for grants, fences when the lease
-    /// runs out, whatever move is under way.
+    /// Runs periodically, independent of any move in progress. It sends due claims, requests grants, and fences
+    /// when the lease expires.
     void round() {
         if (clock.claimDue(now()) || isPositionDue()) {
             claim();
@@ -151,7 +151,7 @@ final class LeaseKeeping {
         program.then(() -> wire.deliver(() -> wire.bus().decisions().append(claim), PATIENCE, _ -> {}));
     }
 
-    /// L1c: this node's own claim comes by in the log; `before` is the log up to it.
+    /// Rule L1c: handles a claim read from the decision log. `before` is the state of that log before the claim.
     void read(Decision.Claim claim, DecisionLog before) {
         if (claim.node().equals(around.self().node())) {
             clock = clock.claimRead(claim.nonce(), before.upholds(claim), now());
@@ -160,7 +160,7 @@ final class LeaseKeeping {
         }
     }
 
-    /// What the heartbeat that is sent now will be worth.
+    /// Returns the lease renewal that a heartbeat sent at this moment would earn.
     LeaseClock.Beat beat(Term acting) {
         return new LeaseClock.Beat(acting, sending());
     }
@@ -185,7 +185,7 @@ final class LeaseKeeping {
         return late || mixed ? Math.min(beat.sentAt(), clock.busUntil() - 1) : now();
     }
 
-    /// Writes the lease file when a renewal is worth it (the guard reads it).
+    /// Rewrites the lease file, which the guard reads, when it is stale.
     void keepFile() {
         if (!clock.begun() || !clock.holds(now())) {
             return;
@@ -197,7 +197,7 @@ final class LeaseKeeping {
         }
     }
 
-    /// Before `pg_promote`, whatever stands there (L6).
+    /// Writes the lease file unconditionally before `pg_promote` (rule L6).
     void writeFile(Runnable done) {
         if (clock.begun()) {
             writeFile(clock.record(boot(), "data"), done, program::kill);
@@ -250,17 +250,17 @@ final class LeaseKeeping {
         }));
     }
 
-    /// A promotion, or a promise, that comes before any lease has begun.
+    /// Abandons a lease that has not started yet, because of another promotion or a promise.
     void standBack() {
         clock = clock.begun() ? clock : clock.ended();
     }
 
-    /// A promise and a grant exclude each other: who asks while one is being written waits, and asks again.
+    /// A promise and a grant exclude each other, so grant requests are refused while a promise is being written.
     void promising(boolean now) {
         promising = now;
     }
 
-    /// Another node asks for a grant.
+    /// Handles another node's grant request.
     boolean grant(Grants.Request request, Standing standing) {
         if (promising || !agent.isInForce()) {
             return false;

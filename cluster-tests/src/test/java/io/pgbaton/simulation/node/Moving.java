@@ -10,8 +10,8 @@ import io.pgbaton.simulation.faults.Mutation;
 import io.pgbaton.simulation.server.SimulatedPostgres;
 import io.pgbaton.simulation.time.Program;
 
-/// The one thread that moves the server: looks at the situation, makes the next move, looks again. A move is
-/// several steps; between any two of them the agent may stand still or die.
+/// The single thread that changes the server's state. It evaluates the situation, executes the next move, and
+/// repeats. The agent can be suspended or killed between any two steps of a move.
 final class Moving {
 
     private static final long MILLION = 1_000_000L;
@@ -47,7 +47,7 @@ final class Moving {
         this.commits = new CommitWishes(server, around.world().mutations());
     }
 
-    /// L7, before anything else: a lease that still runs goes on, another one is given up with its server.
+    /// Rule L7, at startup: resumes a valid lease, or fences an expired one and stops its server.
     void comeBack(Runnable done) {
         Term over = agent.lease().resume(agent.standing());
         if (over.isAbove(Term.NONE)) {
@@ -83,7 +83,7 @@ final class Moving {
         }
     }
 
-    /// Over, and what came meanwhile is looked at now.
+    /// Finishes the move and evaluates the situation again immediately.
     void done() {
         again(0);
     }
@@ -138,16 +138,16 @@ final class Moving {
             ancestry.witness();
         }
         around.world().notices().step(around.self().node(), move);
-        // the agent may stand still between the choice and the act
+        // the agent may be suspended between choosing and executing
         program.then(() -> make(move));
     }
 
-    /// The run of the server that a connection opened ahead belongs to.
+    /// Returns the server incarnation of the connection that was opened in advance.
     int session() {
         return electing.session();
     }
 
-    /// The connection a promotion goes over.
+    /// Returns the connection to use for a promotion.
     int sessionFor(int kept) {
         return around.world().mutations().has(Mutation.ANY_CONNECTION) ? electing.session() : kept;
     }
@@ -187,7 +187,7 @@ final class Moving {
                 server.stopCleanly();
                 agent.change(standing -> standing.rest(true), this::spoken);
             }
-            // nothing that the rules are about: its server is up all the time
+            // irrelevant to the rules, because the server stays up
             case Move.Serve serve -> {
                 agent.served(serve.order());
                 done();
@@ -208,7 +208,7 @@ final class Moving {
         if (leads) {
             agent.lease().keep(view);
         } else {
-            // a standby's setting binds nobody
+            // the setting has no effect on a standby
             commits.prepare(view);
         }
         if (leads && agent.lease().clock().holds(agent.lease().now())) {
@@ -262,7 +262,7 @@ final class Moving {
         }
     }
 
-    /// L3, on a thread of its own: a move under way does not hold it up.
+    /// Rule L3: runs on a separate thread, so that a move in progress cannot delay it.
     void lapsed(Term term) {
         if (!lapsing) {
             around.world().notices().step(around.self().node(), new Move.Fence(term, Move.How.FAST, "lapsed"));
@@ -278,7 +278,7 @@ final class Moving {
         }
     }
 
-    /// No process is left, then none can come back writable, then the mark is on disk, then others hear of it.
+    /// Fences in this order: kill the processes, prevent a writable restart, persist the fence, and report it.
     void end(Term term, Runnable done) {
         program.then(() -> {
             server.kill();

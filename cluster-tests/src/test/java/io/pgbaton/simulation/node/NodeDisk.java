@@ -10,8 +10,8 @@ import io.pgbaton.contracts.report.NodeProfile;
 import io.pgbaton.contracts.report.PrimaryPosition;
 import org.jspecify.annotations.Nullable;
 
-/// State directory and configuration of an agent: what survives a crash of everything. Each field changes at one
-/// instant, as by a rename.
+/// An agent's state directory and configuration, which survive any crash. Each field changes atomically, as with a
+/// rename.
 public final class NodeDisk {
 
     private static final long MILLION = 1_000_000;
@@ -19,48 +19,48 @@ public final class NodeDisk {
     /// The agent's configuration file.
     public NodeProfile configured;
 
-    /// It drives a PgBouncer in which a transaction is always open.
+    /// Whether the agent manages a PgBouncer that always has an open transaction.
     public boolean busyPooler;
-    /// What its `failover_validation_command` says; null: yes.
+    /// The rejection message of `failover_validation_command`, or null if it succeeds.
     public @Nullable String refusal;
-    /// `standing`, what the agent has bound itself to.
+    /// The file `standing`: the agent's promises.
     public Standing standing = Standing.NEW;
-    /// `lease`, what the guard enforces; null: no lease.
+    /// The file `lease`, which the guard enforces. Null if there is no lease.
     public @Nullable LeaseRecord lease;
-    /// `view`, the last one that this node read.
+    /// The file `view`: the last view that this node read.
     public @Nullable ClusterView view;
 
-    /// `primary_position`.
+    /// The file `primary_position`.
     public @Nullable PrimaryPosition position;
-    /// `lineage`, which term opened the timelines that the data directory follows.
+    /// The file `lineage`: the term that opened each timeline of the data directory.
     public Lineage lineage = Lineage.UNKNOWN;
-    /// `tried`, what was tried since the node streamed last.
+    /// The file `tried`: the remedies attempted since the node last streamed.
     public TriedRemedies tried = TriedRemedies.NOTHING;
-    /// `pg_rewind` sees nothing to do here, and ends well.
+    /// Whether `pg_rewind` finds nothing to do and exits successfully.
     public boolean idleRewind;
-    /// `fenced`, the guard's mark.
+    /// The file `fenced`, which the guard writes.
     public Term fenced = Term.NONE;
-    /// How often the host was started: the boot id.
+    /// The number of boots of the host, used as the boot ID.
     public int booted;
     /// How long a write and its fsync take.
     public long slowness = MILLION;
-    /// Nothing more fits on it; what is there can be read, and removed.
+    /// Whether the disk is full. Files can still be read and deleted.
     public boolean full;
 
     public NodeDisk(NodeProfile configured) {
         this.configured = configured;
     }
 
-    /// What of a state directory is gone when its agent starts again.
+    /// Which files of the state directory are missing when the agent restarts.
     public enum Loss {
         ALL,
-        /// The guard's file is still there.
+        /// Only the guard's lease file remains.
         ALL_BUT_LEASE,
-        /// All is there, and says nothing of whose it is.
+        /// Only the installation ID is missing.
         INSTALLATION
     }
 
-    /// The data directory stays: the next agent is another installation beside the same server (rule D2).
+    /// Keeps the data directory, so the next agent is a new installation for the same server (rule D2).
     public void lose(Loss loss, String installation) {
         configured = new NodeProfile(
                 configured.name(),
@@ -76,7 +76,7 @@ public final class NodeDisk {
         }
     }
 
-    /// What a copy of the state directory holds.
+    /// A copy of the state directory.
     public record Kept(
             Standing standing, @Nullable ClusterView view, Lineage lineage, TriedRemedies tried, Term fenced) {}
 
@@ -93,7 +93,7 @@ public final class NodeDisk {
         fenced = kept.fenced();
     }
 
-    /// What the agent reads: its own mark, or the guard's if that is higher.
+    /// Returns the agent's state with the higher of its own fence and the guard's.
     public Standing read() {
         return standing.fence(fenced);
     }

@@ -11,8 +11,8 @@ import io.pgbaton.simulation.faults.Mutations;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// What an agent or a witness knows beyond its promises: the decision log, the stored view and the primary's position
-/// (rules L8, O6, F5b). It lives as long as one run of the program.
+/// The in-memory state of an agent or witness other than its promises: the decision log, the stored view and the
+/// primary's position (rules L8, O6, F5b). It lasts for one run of the process.
 final class NodeMemory {
 
     private static final long OFFER_EVERY = 5_000;

@@ -6,8 +6,8 @@ import io.pgbaton.simulation.server.SimulatedPostgres;
 import io.pgbaton.simulation.server.Wal;
 import io.pgbaton.simulation.time.Program;
 
-/// Carries out one promotion, step by step as [PromotionStep] says. Between any two steps the agent may stand
-/// still.
+/// Executes one promotion, step by step, as [PromotionStep] decides. The agent can be suspended between any two
+/// steps.
 final class Promoting {
 
     private static final long MILLION = 1_000_000L;
@@ -30,7 +30,7 @@ final class Promoting {
     }
 
     void promote(Decision.Promote command) {
-        // L6: the connection is older than every step
+        // rule L6: the connection is opened before the first step
         if (!server.isUp() || !server.program().isRunning()) {
             moving.failed();
             return;
@@ -60,7 +60,7 @@ final class Promoting {
             }
             progress = progress.seen(writable, !answers || program.clock().nanos() > deadline);
             PromotionStep next = PromotionStep.next(command, look(), progress);
-            // and between the look and the act too
+            // the agent may also be suspended between choosing and executing
             if (!(next instanceof PromotionStep.Await)) {
                 around.world().notices().step(around.self().node(), next);
             }
@@ -84,7 +84,7 @@ final class Promoting {
                 }
                 case PromotionStep.FetchTail(Decision.Tail tail) -> fetch(tail);
                 case PromotionStep.Accept _ -> accept();
-                // sent by a thread of its own as soon as it is due
+                // a separate thread sends the claim when it is due
                 case PromotionStep.Claim _, PromotionStep.Await _ -> program.after(LOOK, this::step);
                 case PromotionStep.Arm _ -> arm();
                 case PromotionStep.Call _ -> call();
@@ -97,7 +97,7 @@ final class Promoting {
             }
         }
 
-        /// F5: the first commit waits already, for whom the view says.
+        /// Rule F5: the first commit already waits for the view's synchronous set.
         private void accept() {
             if (!progress.writable()) {
                 moving.commits().prepare(agent.log().view());
@@ -119,7 +119,7 @@ final class Promoting {
             if (!goesOn) {
                 moving.ancestry().attempt(command.term());
             }
-            // F10: commits may still wait for whom the older version says
+            // rule F10: commits may still wait for the set of the older view
             agent.change(
                     standing -> standing.adopt(command.term(), goesOn ? standing.view() : command.basedOn()),
                     () -> agent.lease().writeFile(this::armed));
@@ -148,7 +148,7 @@ final class Promoting {
             moving.done();
         }
 
-        /// F5a: the old primary's agent answers from its disk, server or no server.
+        /// Rule F5a: the old primary's agent serves the WAL from disk, whether or not its server runs.
         private void fetch(Decision.Tail tail) {
             program.after(tail.timeoutMillis() * MILLION, () -> goOn(false));
             String there = around.world().peers().place(tail.from());
@@ -177,7 +177,7 @@ final class Promoting {
             goOn(whole);
         }
 
-        /// The tail has come, or its patience is over.
+        /// Continues when the tail has arrived or the fetch has timed out.
         private void goOn(boolean whole) {
             if (!fetched) {
                 fetched = true;

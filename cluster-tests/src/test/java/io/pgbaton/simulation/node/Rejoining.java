@@ -17,8 +17,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// Makes the server a standby of another: by a reload when its log is a part of the other's history, else by
-/// rewinding, else by a new base backup (rules F8, R2).
+/// Makes the server a standby of another node: with a reload if its WAL is part of that node's history, otherwise
+/// with a rewind or a new base backup (rules F8, R2).
 final class Rejoining {
 
     private static final long MILLION = 1_000_000L;
@@ -46,7 +46,7 @@ final class Rejoining {
         this.ancestry = moving.ancestry();
     }
 
-    /// While the data directory is replaced nobody looks into it.
+    /// The data directory is not inspected while it is being replaced.
     boolean isRebuilding() {
         return rebuilding;
     }
@@ -132,7 +132,7 @@ final class Rejoining {
         SimulatedPostgres sender = around.world().peers().server(upstream);
         return sender == null || sender.serves(server.files().log)
                 ? new StandbyDiagnosis.Fits()
-                : new StandbyDiagnosis.Lost("log gone", "log gone");
+                : new StandbyDiagnosis.Lost("WAL recycled", "WAL recycled");
     }
 
     private void carryOut(StandbyDiagnosis finding, Way way) {
@@ -152,24 +152,23 @@ final class Rejoining {
         }
     }
 
-    /// One that has seen nothing to do has changed nothing: what it left is looked at.
+    /// A rewind that found nothing to do has changed nothing, so the result is checked.
     private void rewind(Way way) {
         if (!around.host().disk().idleRewind) {
             rebuild(way.upstream(), way.source(), way.urgency());
         } else if (around.world().mutations().has(Mutation.REWIND_BELIEVED)) {
             startAs(new Move.From(way.upstream()), () -> attach(way.upstream(), way.urgency()), moving::failed);
         } else {
-            carryOut(new StandbyDiagnosis.Lost("no rewind", "pg_rewind has changed nothing"), way);
+            carryOut(new StandbyDiagnosis.Lost("no rewind", "pg_rewind changed nothing"), way);
         }
     }
 
-    /// It streams: what was tried has helped.
+    /// Clears the attempted remedies, because the server is streaming.
     void arrived() {
         around.host().disk().tried = TriedRemedies.NOTHING;
     }
 
-    /// What the primary's server says of its history, when it can be asked; nobody waits for it when an
-    /// election opens.
+    /// Queries the primary's timeline history. The wait is interrupted when an election opens.
     private void source(NodeId upstream, long urgency, Consumer<SimulatedPostgres> then) {
         ClusterView view = agent.log().view();
         NodeId primary = view.primary().orElse(upstream);
@@ -217,8 +216,8 @@ final class Rejoining {
         });
     }
 
-    /// `pg_rewind`, or a base backup where it would see nothing to do (R4): while it runs there is no whole data
-    /// directory.
+    /// Runs `pg_rewind`, or a base backup where a rewind would find nothing to do (rule R4). The data directory is
+    /// incomplete in the meantime.
     private void rebuild(NodeId upstream, SimulatedPostgres source, long urgency) {
         if (server.hasProcesses()) {
             moving.failed();

@@ -11,11 +11,11 @@ import io.pgbaton.simulation.server.SimulatedPostgres;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What the agent saw of its server when it looked last.
+/// The agent's latest observation of its server.
 record Seen(ServerState state, Role role, @Nullable NodeId upstream, boolean streams, long detachedMillis, long lsn) {
 
     private static final long MILLION = 1_000_000;
-    /// A simulated primary shows every name: who streams says so itself.
+    /// A simulated primary lists every name. Each standby reports for itself whether it streams.
     private static final List<String> EVERYBODY =
             List.of("n1:streaming", "n2:streaming", "n3:streaming", "n4:streaming", "n5:streaming");
 
@@ -51,7 +51,7 @@ record Seen(ServerState state, Role role, @Nullable NodeId upstream, boolean str
         return state != other.state || role != other.role || streams != other.streams;
     }
 
-    /// `last` is what the server said last to this run of the agent.
+    /// `last` is the last WAL position that this run of the agent read from the server.
     Heartbeat.Server told(DataFiles files, Heartbeat.@Nullable Wal last) {
         if (state != ServerState.RUNNING) {
             return new Heartbeat.Server(state, null, files.system, last, null);

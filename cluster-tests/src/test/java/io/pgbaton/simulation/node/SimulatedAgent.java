@@ -23,8 +23,8 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/// One agent: a shell as thin as production's around the production cores. It reads, looks, speaks and carries
-/// moves out; what to do is asked of [io.pgbaton.agent.moves.Reconciler] and of the lease's values.
+/// A simulated agent: a thin shell around the production logic. It reads the decision log, observes the server,
+/// sends reports and executes moves. [io.pgbaton.agent.moves.Reconciler] and the lease classes make all decisions.
 public final class SimulatedAgent implements AgentEnvironment.Grantor {
 
     private static final long MILLION = 1_000_000L;
@@ -45,7 +45,7 @@ public final class SimulatedAgent implements AgentEnvironment.Grantor {
         return program;
     }
 
-    /// What dies with the process.
+    /// The state that is lost when the process dies.
     private static final class Run {
         final AgentPromises bindings;
         final LeaseKeeping lease;
@@ -96,12 +96,13 @@ public final class SimulatedAgent implements AgentEnvironment.Grantor {
         program.then(() -> begin(fresh));
     }
 
-    /// Which installation of an agent this is (rule D2).
+    /// Returns the agent's installation ID (rule D2).
     String installation() {
         return String.valueOf(around.host().disk().configured.installation());
     }
 
-    /// As far as the log was read; before that, by the view that this node led by (rule D2).
+    /// Whether the view admits this installation. Until the decision log is read, the stored view applies (rule
+    /// D2).
     boolean isInForce() {
         Run fresh = now();
         ClusterView kept = around.host().disk().view;
@@ -129,7 +130,7 @@ public final class SimulatedAgent implements AgentEnvironment.Grantor {
         });
     }
 
-    /// R1: first to where the log ended when reading began.
+    /// Rule R1: first catches up to the end offset at the start of reading.
     private void follow(Run fresh, int end) {
         if (fresh.caughtUp || fresh.log.view().version() > 0) {
             return;
@@ -222,17 +223,17 @@ public final class SimulatedAgent implements AgentEnvironment.Grantor {
         now().bindings.heedGuard();
     }
 
-    /// The lease runs out (rule L3).
+    /// Handles the expiry of the lease (rule L3).
     void lapsed(Term term) {
         now().moving.lapsed(term);
     }
 
-    /// Something may have to be done.
+    /// Wakes the move executor.
     void ring() {
         now().moving.ring();
     }
 
-    /// The connection that only watches broke.
+    /// Handles the loss of the connection that monitors the server.
     public void watchBroke() {
         if (program.isAlive()) {
             program.then(() -> {
@@ -281,7 +282,7 @@ public final class SimulatedAgent implements AgentEnvironment.Grantor {
         program.after(around.self().rules().heartbeat() * MILLION, () -> beats(fresh));
     }
 
-    /// Says how it is, now.
+    /// Sends a heartbeat immediately.
     Heartbeat beat() {
         Run fresh = now();
         Standing standing = standing();
@@ -336,7 +337,7 @@ public final class SimulatedAgent implements AgentEnvironment.Grantor {
         program.then(() -> wire.deliver(() -> wire.bus().append(report), REPORT_PATIENCE, _ -> acknowledged.run()));
     }
 
-    /// Another agent asks for a grant (rule L2), over HTTP.
+    /// Handles another agent's grant request over HTTP (rule L2).
     @Override
     public void asked(Grants.Request request, @Nullable PrimaryPosition position, Consumer<Reply> answer) {
         if (!program.isAlive()) {

@@ -26,7 +26,8 @@ import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// A witness: it reads the decision log, grants, and takes the steps that [WitnessStep] chooses.
+/// A simulated witness. It reads the decision log, issues grants, and executes the steps that [WitnessStep]
+/// chooses.
 public final class SimulatedWitness implements AgentEnvironment.Grantor {
 
     private static final long MILLION = 1_000_000L;

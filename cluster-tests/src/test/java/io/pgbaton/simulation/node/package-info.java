@@ -1,4 +1,4 @@
-/// One host: its agent (the production cores in a thin shell), its guard, its disk.
+/// The simulated agent and witness, which wrap the production logic, and their disk.
 @NullMarked
 package io.pgbaton.simulation.node;
 

@@ -10,8 +10,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// A data directory: what survives a crash. `signal` is `standby.signal`, `upstream` what `primary_conninfo`
-/// names, `role` and `clean` what the control file says.
+/// A data directory, which survives a crash. `signal` is `standby.signal`, `upstream` is the node in
+/// `primary_conninfo`, and `role` and `clean` are from the control file.
 public final class DataFiles {
 
     public static final SystemId SYSTEM = new SystemId("7400000000000000001");
@@ -20,23 +20,23 @@ public final class DataFiles {
     public long timeline = 1;
     /// Where each earlier timeline ended.
     public Map<Timeline, Lsn> history = new LinkedHashMap<>();
-    /// The log before this position is no longer there: recycled.
+    /// WAL before this position has been recycled.
     public long keptFrom;
     public boolean signal = true;
     public @Nullable NodeId upstream;
     public Role role = Role.STANDBY;
     public boolean clean = true;
     public boolean halfRebuilt;
-    /// `synchronous_standby_names`; null while nobody has set it.
+    /// `synchronous_standby_names`, or null if it is not set.
     public ClusterPolicy.@Nullable Synchronous commitsWaitFor;
-    /// The node whose agent put these files here: another one's, when two agents claim one node.
+    /// The database system identifier.
     public SystemId system = SYSTEM;
 
     public DataFiles(Wal log) {
         this.log = log;
     }
 
-    /// What another server's files are at this moment: a base backup, or what `pg_rewind` makes of these.
+    /// Replaces these files with another server's, as a base backup or `pg_rewind` does.
     public void become(DataFiles other) {
         log = other.log;
         timeline = other.timeline;

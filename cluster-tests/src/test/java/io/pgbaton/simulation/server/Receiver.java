@@ -9,8 +9,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// A standby's WAL receiver, and its upstream's senders as seen from here. Records come in order or not at all;
-/// what was received is on disk.
+/// A standby's WAL receiver and its upstream's WAL sender. Records arrive in order or not at all, and received WAL
+/// is durable.
 public final class Receiver {
 
     private static final long RETRY = 400_000_000L;
@@ -28,15 +28,15 @@ public final class Receiver {
     private long detachedSince;
     private int attempt;
 
-    /// How a standby reaches the server of another node, and what of the network is between.
+    /// A standby's access to other nodes' servers through the network.
     public interface Upstreams {
         @Nullable
         SimulatedPostgres server(NodeId node);
 
-        /// A message between the servers of two nodes, in this direction.
+        /// Sends a message from one node's server to another's.
         void carry(NodeId from, NodeId to, Runnable arrive);
 
-        /// Servers that stream from this one get what it has left, at its orderly end.
+        /// Sends the remaining WAL to the streaming standbys during a clean shutdown.
         void flush(SimulatedPostgres upstream);
     }
 
@@ -55,7 +55,8 @@ public final class Receiver {
         return from;
     }
 
-    /// How long ago the upstream was heard, by this host's clock; negative when it never was in this run.
+    /// Returns the time since the upstream's last message by this host's clock, or -1 if this run has received
+    /// none.
     public long heardNanosAgo() {
         return lastMessage == 0 ? -1 : program.clock().nanos() - lastMessage;
     }
@@ -108,8 +109,8 @@ public final class Receiver {
         });
     }
 
-    /// One round: where I am goes to the upstream, what follows comes back. A sender has news after some
-    /// milliseconds, and a keepalive when it has none.
+    /// Sends the standby's position upstream and receives the WAL after it. A sender responds within milliseconds,
+    /// or with a keepalive if it is idle.
     private void pull(int number, NodeId upstream) {
         Wal have = server.files().log;
         upstreams.carry(server.node(), upstream, () -> {
@@ -122,7 +123,7 @@ public final class Receiver {
         });
     }
 
-    /// The history file comes before what was written under it.
+    /// The timeline history is sent before the WAL of that timeline.
     private record Sent(Wal log, Map<Timeline, Lsn> history, long keptFrom, boolean idle) {
 
         static Sent by(DataFiles sender, Wal receivers) {
@@ -164,7 +165,7 @@ public final class Receiver {
         });
     }
 
-    /// A connection whose other end fell silent ends after a while, and is tried again.
+    /// Closes a silent connection after a timeout and reconnects.
     private void watch(int number) {
         program.after(TIMEOUT / 4, () -> {
             if (number != attempt || !streams) {
@@ -185,7 +186,7 @@ public final class Receiver {
         reload();
     }
 
-    /// The upstream's process ended, and its host said so.
+    /// Handles a connection reset after the upstream's process has exited.
     void upstreamEnded() {
         reload(true);
     }

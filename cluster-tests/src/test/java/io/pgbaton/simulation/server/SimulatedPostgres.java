@@ -8,8 +8,8 @@ import io.pgbaton.simulation.time.Chance;
 import io.pgbaton.simulation.time.Program;
 import org.jspecify.annotations.Nullable;
 
-/// One server. Its program is all its processes; a killed postmaster leaves backends that may still commit for a
-/// while. Started, it is in recovery when `standby.signal` is there, and writable when it is not.
+/// A simulated server. Its [Program] represents all its processes; backends can still commit for a while after the
+/// postmaster is killed. It starts in recovery if `standby.signal` exists, and writable otherwise.
 public final class SimulatedPostgres {
 
     private static final long MILLION = 1_000_000L;
@@ -30,15 +30,15 @@ public final class SimulatedPostgres {
     private boolean recovery;
     private boolean promoting;
 
-    /// Who wants to know.
+    /// Receives the server's events.
     public interface Happenings {
-        /// The server has left recovery: from now on it accepts writes.
+        /// The server has left recovery and accepts writes.
         void writable(NodeId node, boolean promoted);
 
-        /// A commit was written, and acknowledged to its client; `confirmed` when standbys had to have it first.
+        /// A commit was acknowledged to its client. `confirmed` is whether it waited for standbys.
         void committed(NodeId node, Wal record, boolean confirmed);
 
-        /// Something an agent's connection to the server would notice at once.
+        /// A failure that an agent's connection would detect immediately.
         void broke(NodeId node);
     }
 
@@ -52,7 +52,7 @@ public final class SimulatedPostgres {
         this.commits = new WaitingCommits(node, files, program, chance, wiring.happenings());
     }
 
-    /// What a server is connected to.
+    /// The collaborators of a server.
     public record Wiring(Happenings happenings, Receiver.Upstreams upstreams) {}
 
     public NodeId node() {
@@ -71,7 +71,7 @@ public final class SimulatedPostgres {
         return receiver;
     }
 
-    /// What of its commits standbys have to have first.
+    /// Returns the server's synchronous replication state.
     public WaitingCommits commits() {
         return commits;
     }
@@ -85,7 +85,7 @@ public final class SimulatedPostgres {
         return program.isAlive();
     }
 
-    /// Answers queries, when it is not stopped.
+    /// Whether the server accepts queries, unless it is suspended.
     public boolean isUp() {
         return started && program.isAlive() && postmaster;
     }
@@ -102,17 +102,17 @@ public final class SimulatedPostgres {
         return recovery ? Role.STANDBY : Role.PRIMARY;
     }
 
-    /// Could commit at this instant.
+    /// Whether the server could commit at this instant.
     public boolean isWritable() {
         return started && program.isRunning() && !recovery;
     }
 
-    /// Could commit as soon as it went on.
+    /// Whether the server could commit if it were not suspended.
     public boolean isOutOfRecovery() {
         return started && program.isAlive() && !recovery;
     }
 
-    /// False when processes of an earlier run are still there: "pre-existing shared memory block".
+    /// Returns false if processes of an earlier run remain ("pre-existing shared memory block").
     public boolean start() {
         if (program.isAlive()) {
             return postmaster;
@@ -154,7 +154,7 @@ public final class SimulatedPostgres {
         happenings.broke(node);
     }
 
-    /// SIGKILL to the postmaster only: its backends notice after a while.
+    /// Sends SIGKILL to the postmaster only. The backends exit after a delay.
     public void killPostmaster() {
         if (!program.isAlive() || !postmaster) {
             return;
@@ -166,7 +166,7 @@ public final class SimulatedPostgres {
         program.after(chance.millis(0, 1500), this::kill);
     }
 
-    /// A fast shutdown: standbys that stream get all of it.
+    /// Performs a fast shutdown, which sends all WAL to the streaming standbys.
     public void stopCleanly() {
         if (!isUp() || program.isStopped()) {
             return;
@@ -179,8 +179,8 @@ public final class SimulatedPostgres {
         kill();
     }
 
-    /// `pg_promote` over a connection that was opened in run `life` of this server. It returns at once; recovery
-    /// ends later, or never.
+    /// Calls `pg_promote` over a connection to the given server incarnation. It returns immediately; recovery ends
+    /// later or never.
     public boolean promote(int life) {
         if (life != program.life() || !isUp()) {
             return false;
@@ -201,7 +201,7 @@ public final class SimulatedPostgres {
             return;
         }
         if (replayBlocked) {
-            // all that was received is replayed before anything is written
+            // all received WAL must be replayed before the promotion completes
             program.after(ONCE_MORE, this::endRecovery);
             return;
         }
@@ -218,7 +218,7 @@ public final class SimulatedPostgres {
         write();
     }
 
-    /// A client that never stops writing; it is on this host, so no partition keeps it away.
+    /// Simulates a local client that writes continuously and is unaffected by network partitions.
     private void write() {
         program.after(chance.between(5 * MILLION, 60 * MILLION), () -> {
             if (!recovery && started) {
@@ -228,13 +228,13 @@ public final class SimulatedPostgres {
         });
     }
 
-    /// Nothing more fits: a primary ends in panic with its next record, a standby receives no more.
+    /// On a full disk, a primary panics at its next record and a standby stops receiving.
     public void diskFull(boolean now) {
         diskFull = now;
     }
 
-    /// A query under `max_standby_streaming_delay = -1`, or anything else that replay waits for: what is received
-    /// lies on disk, and a promotion does not come to its end.
+    /// Blocks replay, as a query does with `max_standby_streaming_delay = -1`. WAL is still received, but a
+    /// promotion cannot complete.
     public void blockReplay(boolean now) {
         replayBlocked = now;
     }
@@ -256,7 +256,7 @@ public final class SimulatedPostgres {
         commits.add(files.log);
     }
 
-    /// A bulk load: one commit of this many bytes, if it can write.
+    /// Simulates a bulk load as one commit of this size, if the server is writable.
     public void load(long bytes) {
         if (isWritable()) {
             files.log = files.log.write(bytes, files.timeline);
@@ -264,7 +264,7 @@ public final class SimulatedPostgres {
         }
     }
 
-    /// Its checkpoints leave no more of the log than what comes from now on.
+    /// Recycles all WAL written so far.
     public void recycle() {
         files.keptFrom = files.log.end();
     }

@@ -9,8 +9,8 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
 
-/// `synchronous_standby_names` of one server: which commits wait, and for whom. What standbys have confirmed and which
-/// commits wait is memory, and goes with the server.
+/// Simulates one server's `synchronous_standby_names`. Confirmations and waiting commits are held in memory and are
+/// lost when the server stops.
 public final class WaitingCommits {
 
     private static final ClusterPolicy.Synchronous NOBODY = new ClusterPolicy.Synchronous(0, java.util.List.of());
@@ -33,14 +33,14 @@ public final class WaitingCommits {
         this.happenings = happenings;
     }
 
-    /// The server starts.
+    /// Runs when the server starts.
     void begin() {
         confirmed.clear();
         waiting.clear();
         inForce = files.commitsWaitFor == null ? NOBODY : files.commitsWaitFor;
     }
 
-    /// `ALTER SYSTEM SET synchronous_standby_names = 'ANY k (…)'` and a reload: heeded a little later.
+    /// Sets `synchronous_standby_names` and reloads. The setting takes effect after a short delay.
     public void waitFor(ClusterPolicy.Synchronous wanted) {
         files.commitsWaitFor = wanted;
         program.after(chance.millis(1, 300), () -> {
@@ -60,13 +60,13 @@ public final class WaitingCommits {
         release();
     }
 
-    /// A standby has said what it has on disk.
+    /// Records a standby's flush position.
     void confirmed(NodeId standby, Wal log) {
         confirmed.put(standby, log);
         release();
     }
 
-    /// How many of them are known to have everything up to `position`.
+    /// Returns how many standbys of `set` are known to have all WAL up to `position`.
     public long have(ClusterPolicy.Synchronous set, Wal position) {
         return set.standbys().stream()
                 .filter(standby ->

@@ -2,8 +2,8 @@ package io.pgbaton.simulation.server;
 
 import org.jspecify.annotations.Nullable;
 
-/// One record of a write-ahead log and, through `before`, all that precedes it. Two servers have the same log
-/// exactly when they have the same last record, whatever the numbers of their timelines say.
+/// One WAL record and, through `previous`, all records before it. Two servers have the same WAL exactly when they
+/// have the same last record, regardless of their timeline numbers.
 public final class Wal {
 
     private final @Nullable Wal before;
@@ -36,7 +36,7 @@ public final class Wal {
         return timeline;
     }
 
-    /// Whether this log contains everything up to `record`.
+    /// Whether this WAL contains everything up to `record`.
     public boolean contains(Wal record) {
         Wal at = this;
         while (at != null && at.end > record.end) {
@@ -45,7 +45,7 @@ public final class Wal {
         return at == record;
     }
 
-    /// This log up to the last record that ends at `position` or before.
+    /// Returns this WAL up to the last record that ends at or before `position`.
     public Wal until(long position) {
         Wal at = this;
         while (at.end > position && at.before != null) {
@@ -54,7 +54,7 @@ public final class Wal {
         return at;
     }
 
-    /// The records of this log after `known`, oldest last; null when the logs have parted.
+    /// Returns the record after `known`, or null if there is none or the histories have diverged.
     public @Nullable Wal next(Wal known) {
         Wal at = this;
         Wal after = null;
@@ -65,7 +65,7 @@ public final class Wal {
         return at == known ? after : null;
     }
 
-    /// The last record that both logs have.
+    /// Returns the last record that both histories contain.
     public Wal fork(Wal other) {
         Wal one = this;
         Wal two = other;
@@ -75,7 +75,7 @@ public final class Wal {
             } else if (two.before != null) {
                 two = two.before;
             } else {
-                throw new IllegalStateException("two logs of different systems");
+                throw new IllegalStateException("the WAL histories belong to different systems");
             }
         }
         return one;

@@ -1,4 +1,5 @@
-/// PostgreSQL as the protocol needs it: a log with timelines, recovery, a promotion that takes time, clients.
+/// Simulates the PostgreSQL features that the protocol depends on: WAL with timelines, recovery, slow promotion and
+/// clients.
 @NullMarked
 package io.pgbaton.simulation.server;
 

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// The consumer group's coordinator: the partition is owned by the first member that is heard, until it falls
-/// silent. A member learns of it by the answer to its own heartbeat, or never: then it goes on as a zombie.
+/// Simulates the group coordinator. The first member to send a heartbeat owns the partition until its session
+/// expires. A member learns of a change only from a heartbeat response, and continues as a zombie without one.
 public final class ConsumerGroup {
 
     private static final long BEAT = 400_000_000L;
@@ -31,7 +31,7 @@ public final class ConsumerGroup {
         members.forEach(this::start);
     }
 
-    /// A member's process began.
+    /// Runs when a member's process has started.
     public void start(SimulatedService member) {
         beat(member, member.wire().program().life());
     }

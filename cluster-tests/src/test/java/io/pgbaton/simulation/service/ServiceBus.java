@@ -30,8 +30,8 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Reads for one owner of the partition, in the order of rule O1: decisions, requests and events to their end, then
-/// heartbeats from an end fetched after that.
+/// Reads for one owner of the partition in the order of rule O1: decisions, requests and events to their end, and
+/// then heartbeats from an end offset fetched after that.
 final class ServiceBus implements Bus {
 
     private static final int PARTITION = 0;
@@ -55,11 +55,11 @@ final class ServiceBus implements Bus {
     private final Set<Decision> readEarlier;
     private Optional<MonotonicTime> readSince = Optional.empty();
 
-    /// A heartbeat that was fetched and waits in the service.
+    /// A fetched heartbeat that the service has not processed yet.
     private record Late(long due, Report report) {}
 
-    /// `decisionsEnd` was fetched after the takeover; `overtaken`: answers to a freeze come past the log.
-    /// `sampled` is the age of the sampled heartbeat offset, zero without one; `skips` does not read on from it.
+    /// `decisionsEnd` was fetched after the takeover. `overtaken` lets freeze responses bypass the topic. `sampled`
+    /// is the age of the sampled heartbeat offset, or zero without one. `skips` omits reading from that offset.
     record Start(int decisionsEnd, boolean overtaken, Duration sampled, boolean skips) {}
 
     /// Heartbeats are read `lag` nanoseconds late.
@@ -116,14 +116,14 @@ final class ServiceBus implements Bus {
         wire.program().after(SAY_AGAIN, this::askForHeartbeats);
     }
 
-    /// Descriptions of the last seconds count, and positions; states do not: the simulation keeps descriptions in the
-    /// requests' place, so that reading starts at the end.
+    /// Starts reading at the end or at the sampled offset. From earlier records, only recent node descriptions and
+    /// WAL positions are used, not states.
     private void readHeartbeatsFrom(int fetched) {
         if (heartbeats == null) {
             heartbeatsEnd = fetched;
             int end = fetched;
             if (start.sampled().isPositive()) {
-                // a hundredth less, for the drift of this host's clock
+                // 1% less, to allow for this host's clock drift
                 readSince = Optional.of(new MonotonicTime(
                         wire.program().clock().nanos() - start.sampled().toNanos() * 99 / 100));
                 end = start.skips()
@@ -160,7 +160,7 @@ final class ServiceBus implements Bus {
                 : now;
     }
 
-    /// What a mutation puts before the reader's eyes without the log.
+    /// Delivers a report that bypasses the topic, for a mutation.
     void inject(Report report) {
         injected.add(new Inbound.ReportIn(PARTITION, report));
         arrived.run();

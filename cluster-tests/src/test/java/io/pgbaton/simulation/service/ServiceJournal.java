@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 
-/// Writes one owner's decisions, each batch in a transaction of three steps that may each be the last: begin with
-/// the records, commit, hear of it.
+/// Writes one owner's decisions. Each batch is a transaction of three steps, any of which may be the last: begin
+/// with the records, commit, and receive the response.
 final class ServiceJournal implements Journal {
 
     private static final long PATIENCE = 2_000_000_000L;
@@ -24,7 +24,7 @@ final class ServiceJournal implements Journal {
     private int batches;
     private int settled;
 
-    /// Another service owns the partition now.
+    /// Called when another service has taken over the partition.
     interface Fenced {
         void run();
     }
@@ -35,7 +35,7 @@ final class ServiceJournal implements Journal {
         this.fenced = fenced;
     }
 
-    /// What the broker answered to the records of a transaction; `transaction` is null when it refused them.
+    /// The broker's response to the records of a transaction. `transaction` is empty if the producer was fenced.
     private record Begun(Optional<Transaction> transaction) {}
 
     @Override
@@ -80,7 +80,7 @@ final class ServiceJournal implements Journal {
         }
     }
 
-    /// Whether it was stored is not known: opening anew ends what is open, and tells.
+    /// The outcome is unknown. Reinitializing the producer aborts any open transaction and settles it.
     private void giveUp(int partition, int number) {
         if (number <= settled) {
             return;

@@ -26,8 +26,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// One failover service: the production core, read for and written for by simulated ports. It owns the partition or
-/// waits; what it knows dies with it.
+/// A simulated failover service: the production decision loop with simulated I/O. It owns the partition or stands
+/// by, and loses its state when it is killed.
 public final class SimulatedService {
 
     private static final long POLL = 20_000_000L;
@@ -69,18 +69,18 @@ public final class SimulatedService {
         return fleet != null && wire.program().isAlive();
     }
 
-    /// From now on it reads heartbeats this much later than they come.
+    /// Delays the reading of heartbeats by this much.
     public void lag(long nanos) {
         lag = nanos;
     }
 
-    /// What it knows of a cluster, for the checks; nothing when it owns nothing.
+    /// Returns its state of a cluster for the checks, or empty if it does not own the partition.
     public Optional<ClusterState> stateOf(ClusterId cluster) {
         FleetRun run = fleet;
         return run == null || !wire.program().isAlive() ? Optional.empty() : run.stateOf(cluster);
     }
 
-    /// The group gave it the partition: fence the older owner first, then read (rule O1).
+    /// Handles the assignment of the partition: fences the previous owner and then reads (rule O1).
     public void takeOver() {
         int number = ++owning;
         fleet = null;
@@ -136,21 +136,22 @@ public final class SimulatedService {
         }
     }
 
-    /// The partition is another's, or this run ended.
+    /// Releases the partition, because another service owns it or this run has ended.
     public void giveUp() {
         owning++;
         fleet = null;
         bus = null;
     }
 
-    /// Records came: the poll ends early.
+    /// Ends the current poll early, because records have arrived.
     private void ring() {
         int number = owning;
         int waiting = poll;
         wire.program().then(() -> turn(number, waiting));
     }
 
-    /// One thread: the next poll begins when the last turn has ended, and ends with records or after a while.
+    /// Simulates a single thread: a poll starts after the previous turn, and ends when records arrive or it times
+    /// out.
     private void pollAgain(int number) {
         int waiting = ++poll;
         waits = true;
@@ -165,7 +166,7 @@ public final class SimulatedService {
         }
         waits = false;
         List<Inbound> inbound = mutations.asRead(reading.poll(Duration.ZERO), viewOf(run));
-        // the service may stand still between reading and deciding
+        // the service may be suspended between reading and deciding
         wire.program().then(() -> decide(number, run, inbound));
     }
 
@@ -205,7 +206,7 @@ public final class SimulatedService {
         giveUp();
     }
 
-    /// kill -9, and a start after it.
+    /// Simulates `kill -9` and a restart.
     public void restart() {
         recalled = List.of();
         wire.program().kill();

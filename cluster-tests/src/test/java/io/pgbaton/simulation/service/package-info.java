@@ -1,4 +1,4 @@
-/// The failover service: the production core behind simulated ports.
+/// The failover service's production logic with simulated I/O.
 @NullMarked
 package io.pgbaton.simulation.service;
 

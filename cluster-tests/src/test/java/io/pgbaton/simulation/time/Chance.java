@@ -3,7 +3,7 @@ package io.pgbaton.simulation.time;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/// All that is left to chance, from one seed.
+/// The source of all randomness in a simulation, derived from one seed.
 public final class Chance {
 
     private static final long MICROS = 1_000;
@@ -23,7 +23,7 @@ public final class Chance {
         return between(least * MILLIS, most * MILLIS);
     }
 
-    /// True once in `many`.
+    /// Returns true with a probability of 1 in `n`.
     public boolean onceIn(int many) {
         return random.nextInt(many) == 0;
     }
@@ -36,7 +36,8 @@ public final class Chance {
         return all.get(random.nextInt(all.size()));
     }
 
-    /// How long a step of a program takes until the next one: mostly nothing, now and then a scheduler's slice.
+    /// Returns the delay between two steps of a process: usually microseconds, and occasionally a scheduler time
+    /// slice.
     public long step() {
         return onceIn(50) ? between(MILLIS, 20 * MILLIS) : between(10 * MICROS, 300 * MICROS);
     }

@@ -1,7 +1,6 @@
 package io.pgbaton.simulation.time;
 
-/// A host's monotonic clock (`CLOCK_BOOTTIME`): it began at some other time than true time, and runs too fast or
-/// too slow by `partsPerMillion`.
+/// A host's monotonic clock (`CLOCK_BOOTTIME`). It has an offset from true time and drifts by `partsPerMillion`.
 public final class HostClock {
 
     private static final long MILLION = 1_000_000;
@@ -21,7 +20,7 @@ public final class HostClock {
         return offset + now + now * partsPerMillion / MILLION;
     }
 
-    /// How much true time passes while this clock shows `nanos` more; rounded up, as a timer does.
+    /// Returns the true time that passes while this clock advances by `nanos`, rounded up as a timer does.
     public long trueNanos(long nanos) {
         return nanos * MILLION / (MILLION + partsPerMillion) + 1;
     }

@@ -3,8 +3,8 @@ package io.pgbaton.simulation.time;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-/// A process: it dies with all it had begun; stopped (SIGSTOP) it does nothing and does not know, and what fell due
-/// meanwhile happens when it goes on. So it can stand still between any two of its steps.
+/// A simulated process. Killing it discards its pending steps. While it is suspended (SIGSTOP), due steps are held
+/// and run when it resumes, so it can stall between any two steps.
 public final class Program {
 
     private static final long SLICE = 200_000;
@@ -40,7 +40,7 @@ public final class Program {
         return alive && !isStopped();
     }
 
-    /// Tells one run of this program from the next.
+    /// Returns a number that identifies the current run of this process.
     public int life() {
         return life;
     }
@@ -66,7 +66,7 @@ public final class Program {
         releaseIfRunning();
     }
 
-    /// Its whole host stands still, or goes on.
+    /// Suspends or resumes the process together with its host.
     public void hostStands(boolean still) {
         hostStands = still;
         releaseIfRunning();
@@ -86,12 +86,12 @@ public final class Program {
         }
     }
 
-    /// `nanos` by this host's clock.
+    /// Schedules a step after `nanos` by this host's clock.
     public void after(long nanos, Runnable step) {
         later(clock.trueNanos(nanos), life, step);
     }
 
-    /// The next step, as soon as the program gets to it.
+    /// Schedules the next step after a short random delay.
     public void then(Runnable step) {
         later(chance.step(), life, step);
     }
@@ -111,7 +111,7 @@ public final class Program {
         }
     }
 
-    /// Something from outside that this run of the program takes, or would have taken: a packet, an answer.
+    /// Wraps the handler of an external input, such as a response, so that only the current run executes it.
     public Runnable taking(Runnable step) {
         int now = life;
         return () -> run(now, step);

@@ -3,7 +3,7 @@ package io.pgbaton.simulation.time;
 import java.util.Comparator;
 import java.util.PriorityQueue;
 
-/// What happens next, in order of true time; at one time, in the order it was asked for.
+/// Runs events in order of true time. Events with the same time run in the order in which they were scheduled.
 public final class Scheduler {
 
     private final PriorityQueue<Event> events =
@@ -14,12 +14,12 @@ public final class Scheduler {
 
     private record Event(long at, long number, Runnable what) {}
 
-    /// True time in nanoseconds, which nobody in the simulation can read.
+    /// Returns the true time in nanoseconds, which no simulated process can read.
     public long now() {
         return now;
     }
 
-    /// How many events have happened.
+    /// Returns the number of events that have run.
     public long done() {
         return done;
     }
@@ -28,7 +28,7 @@ public final class Scheduler {
         events.add(new Event(now + Math.max(0, nanos), ++asked, what));
     }
 
-    /// The next event, unless it is later than `end`: then only time passes.
+    /// Runs the next event. If it is later than `end`, only advances the time and returns false.
     public boolean step(long end) {
         Event next = events.peek();
         if (next == null || next.at() > end) {

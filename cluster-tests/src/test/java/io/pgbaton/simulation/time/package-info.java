@@ -1,4 +1,5 @@
-/// Simulated time: events in their order, clocks that drift, programs that die, stop and go on.
+/// The simulation's runtime: an event scheduler, drifting clocks, processes that can be killed or suspended, and an
+/// unreliable network.
 @NullMarked
 package io.pgbaton.simulation.time;
 

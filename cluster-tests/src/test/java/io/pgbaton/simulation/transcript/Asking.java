@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/// `ask switchover n2`: what an operator wants, in the words of the command line.
+/// Parses an operator request of a transcript, such as `request switchover n2`.
 record Asking(List<String> words, Instant now) {
 
     Request.Wish wish() {
@@ -33,7 +33,7 @@ record Asking(List<String> words, Instant now) {
             case "label" -> new Request.LabelCluster(Labels.parse(words.get(2)), List.of());
             case "unlabel" -> new Request.LabelCluster(Map.of(), List.of(words.get(2)));
             case "acknowledge" -> new Request.Acknowledge();
-            default -> throw new IllegalArgumentException("nobody can ask for " + words.get(1));
+            default -> throw new IllegalArgumentException("unknown request: " + words.get(1));
         };
     }
 

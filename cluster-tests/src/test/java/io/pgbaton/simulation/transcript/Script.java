@@ -21,8 +21,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// Carries out the commands of a transcript on a simulated cluster, of one seed and nothing left to chance that a
-/// reader would see.
+/// Executes the commands of a transcript on a simulated cluster. A fixed seed makes the output deterministic.
 final class Script {
 
     private static final long SEED = 7;
@@ -40,7 +39,7 @@ final class Script {
     static List<String> told(List<String> commands) {
         Script script = new Script(SimulatedCluster.of(settings(commands.getFirst())));
         script.cluster.begin();
-        boolean first = commands.size() > 1 && commands.get(1).equals("tell the beginning");
+        boolean first = commands.size() > 1 && commands.get(1).equals("show startup");
         if (!first) {
             script.story.forget();
         }
@@ -78,9 +77,9 @@ final class Script {
         String[] words = command.split(" +", -1);
         switch (words[0]) {
             case "run" -> run(words);
-            case "ask" -> cluster.ask(new Asking(List.of(words), cluster.wallClock()).wish());
+            case "request" -> cluster.ask(new Asking(List.of(words), cluster.wallClock()).wish());
             case "configure" -> configure(host(words[1]), words[2]);
-            case "twin" -> twin(node(words[1]), Duration.parse("PT" + words[3]));
+            case "duplicate" -> twin(node(words[1]), Duration.parse("PT" + words[3]));
             case "cut" -> cut(host(words[1]), words.length > 3 ? words[3] : "all");
             case "empty" -> {
                 cluster.bus().loseData();
@@ -96,7 +95,7 @@ final class Script {
                     cluster.services().start(service);
                 });
             case "heal" -> cluster.heal(node(words[1]));
-            case "deafen" ->
+            case "cut-inbound" ->
                 cluster.network().cut(SimulatedBus.PLACE, host(words[1]).place());
             default -> strike(words[0], host(words[words.length - 1]));
         }
@@ -115,10 +114,10 @@ final class Script {
                 host.agent().program().kill();
                 host.disk().position = null;
             }
-            case "occupy" -> host.disk().busyPooler = true;
-            case "mistake" -> host.server().files().system = new SystemId("7400000000000000099");
+            case "block-pooler" -> host.disk().busyPooler = true;
+            case "swap-data" -> host.server().files().system = new SystemId("7400000000000000099");
             case "load" -> host.server().load(3 * SimulationSettings.MAXIMUM_LAG);
-            default -> throw new IllegalArgumentException("no such command: " + what);
+            default -> throw new IllegalArgumentException("unknown command: " + what);
         }
     }
 
@@ -141,7 +140,7 @@ final class Script {
             }
             case "upstream_node_id" -> host.disk().configured = configured(was, was.election(), node("n" + value));
             case "failover_validation_command" -> host.disk().refusal = value.equals("true") ? null : "exit code 1";
-            default -> throw new IllegalArgumentException("no such setting: " + what);
+            default -> throw new IllegalArgumentException("unknown setting: " + what);
         }
         host.agent().program().kill();
     }
@@ -159,7 +158,7 @@ final class Script {
         List<String> others = cluster.places()
                 .filter(place -> !place.equals(host.place()))
                 .filter(place -> switch (from) {
-                    case "bus" -> place.equals(SimulatedBus.PLACE);
+                    case "kafka" -> place.equals(SimulatedBus.PLACE);
                     case "peers" -> place.startsWith("n");
                     default -> true;
                 })
@@ -170,10 +169,10 @@ final class Script {
         });
     }
 
-    /// `run 10s`, or `run until well`, `halted`, `promoting`, `pg_promote`, `writable`.
+    /// Executes `run 10s`, or `run until` followed by `healthy`, `halted`, `promoting`, `pg_promote` or `writable`.
     private void run(String[] words) {
         Predicate<SimulatedCluster> end = switch (words[words.length - 1]) {
-            case "well" -> SimulatedCluster::isWell;
+            case "healthy" -> SimulatedCluster::isWell;
             case "halted" -> SimulatedCluster::isHalted;
             case "pg_promote" -> _ -> story.tells("calls pg_promote");
             case "writable" -> _ -> story.tells("is writable");
@@ -187,7 +186,7 @@ final class Script {
             story.catchUp();
         }
         if (until && !end.test(cluster)) {
-            throw new IllegalStateException(String.join(" ", words) + ": not within " + PATIENCE.toSeconds() + " s: "
+            throw new IllegalStateException(String.join(" ", words) + ": timed out after " + PATIENCE.toSeconds() + " s: "
                     + cluster.condition() + "\n" + String.join("\n", story.lines()));
         }
     }

@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/// Collects what a cluster does, in order: views, events, the agents' steps. What differs from seed to seed, as
-/// positions and times do, is left out.
+/// Records a cluster's views, events and agent steps in order. Values that vary by seed, such as positions and
+/// times, are replaced with placeholders.
 final class Story {
 
     private static final Pattern LSN = Pattern.compile("\\b[0-9A-F]+/[0-9A-F]{3,}\\b");
@@ -41,12 +41,11 @@ final class Story {
         return List.copyOf(lines);
     }
 
-    /// Whether the last line says that an agent did this.
     boolean tells(String what) {
         return !lines.isEmpty() && lines.getLast().endsWith(what);
     }
 
-    /// What came before it is of no interest.
+    /// Discards everything recorded so far.
     void forget() {
         catchUp();
         lines.clear();
@@ -57,7 +56,7 @@ final class Story {
         last.clear();
     }
 
-    /// What was stored since.
+    /// Records the views and events stored since the last call.
     void catchUp() {
         SimulatedTopic.Batch<Decision> decisions = cluster.bus().decisions().from(decisionsTo, Integer.MAX_VALUE);
         decisionsTo = decisions.next();
@@ -81,7 +80,7 @@ final class Story {
     private void tell(ClusterEvent event) {
         assertThat(event.outcome().data().keySet())
                 .as(
-                        "the data of %s, beside what its schema names",
+                        "the data fields of %s, which its schema must declare",
                         event.subject().kind())
                 .isSubsetOf(EventFact.of(event.knownKind().orElseThrow()).stream()
                         .map(EventFact::wireName)
@@ -100,7 +99,7 @@ final class Story {
         Words.of(step).ifPresent(words -> add("agent n" + node, words));
     }
 
-    /// Not what the same one has just said: an election asks each second.
+    /// Skips a line that repeats the source's previous line, because an election resends its request every second.
     private void add(String who, String what) {
         String said = steady(what);
         if (!said.equals(last.put(who, said))) {
@@ -110,10 +109,10 @@ final class Story {
 
     private static String steady(String said) {
         String without =
-                INSTANT.matcher(LSN.matcher(said).replaceAll("at its end")).replaceAll("then");
+                INSTANT.matcher(LSN.matcher(said).replaceAll("<lsn>")).replaceAll("<time>");
         String untimed = MILLIS.matcher(without).replaceAll("");
         String rounded = MUCH.matcher(untimed).replaceAll("behind by $1 MB");
-        return LITTLE.matcher(AGO.matcher(rounded).replaceAll("some seconds ago"))
-                .replaceAll("behind by a little");
+        return LITTLE.matcher(AGO.matcher(rounded).replaceAll("<n> s ago"))
+                .replaceAll("behind by <n> bytes");
     }
 }

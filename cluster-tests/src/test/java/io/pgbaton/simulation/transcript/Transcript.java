@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// A file of a sentence, commands, `----`, and the story that comes of them.
+/// A transcript file: a comment, commands, a `----` line, and the expected output.
 record Transcript(Path file, List<String> remarks, List<String> commands, List<String> story) {
 
     private static final Path HOME = Path.of("src/test/resources/transcripts");

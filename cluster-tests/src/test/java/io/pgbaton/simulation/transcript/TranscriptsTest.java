@@ -12,8 +12,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Every transcript is what happens, and every reason stands in one. `-Dpgbaton.docs.write=true` writes them anew;
-/// read the difference as you would read a change of the code.
+/// Checks that every transcript matches the simulation and that every reason code appears in one.
+/// `-Dpgbaton.docs.write=true` regenerates them; review the diff like a code change.
 class TranscriptsTest {
 
     static List<Transcript> transcripts() {
@@ -22,7 +22,7 @@ class TranscriptsTest {
 
     @ParameterizedTest
     @MethodSource("transcripts")
-    void whatItTellsIsWhatHappens(Transcript transcript) {
+    void matchesSimulation(Transcript transcript) {
         List<String> told = told(transcript);
         if (Boolean.getBoolean("pgbaton.docs.write")) {
             transcript.write(told);
@@ -30,7 +30,7 @@ class TranscriptsTest {
         }
         assertThat(told)
                 .as(
-                        "%s differs from what happens: write it anew with ./mvnw -pl cluster-tests -am test -Dquick"
+                        "%s differs from the simulation; regenerate it with ./mvnw -pl cluster-tests -am test -Dquick"
                                 + " -Dtest=TranscriptsTest -Dsurefire.failIfNoSpecifiedTests=false"
                                 + " -Dpgbaton.docs.write=true",
                         transcript)
@@ -43,7 +43,7 @@ class TranscriptsTest {
     }
 
     @Test
-    void everyReasonStandsInOne() {
+    void everyReasonAppearsInTranscript() {
         Set<Reason> missing = EnumSet.complementOf(EnumSet.of(Reason.UNKNOWN));
         String all = String.join(
                 "\n",
@@ -52,11 +52,11 @@ class TranscriptsTest {
                         .toList());
         missing.removeIf(reason ->
                 Pattern.compile("\\b" + reason.name() + ":").matcher(all).find());
-        assertThat(missing).as("no transcript shows them").isEmpty();
+        assertThat(missing).as("reasons that appear in no transcript").isEmpty();
     }
 
     @Test
-    void eachSaysInASentenceWhatItShows() {
+    void everyTranscriptHasDescription() {
         assertThat(Transcript.all())
                 .allSatisfy(transcript ->
                         assertThat(transcript.remarks()).as("%s", transcript).isNotEmpty());

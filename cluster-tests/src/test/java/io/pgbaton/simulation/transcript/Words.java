@@ -12,13 +12,13 @@ import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.request.CloneOptions;
 import java.util.Optional;
 
-/// Says phases and steps in the words of the docs.
+/// Formats phases and agent steps in the terms of the manual.
 final class Words {
 
     private Words() {}
 
     static String of(ClusterView view) {
-        String primary = view.primary().map(node -> "n" + node).orElse("nobody");
+        String primary = view.primary().map(node -> "n" + node).orElse("none");
         return switch (view.phase()) {
             case Phase.Unregistered _ -> "Unregistered";
             case Phase.Steady _ -> "Steady " + primary;
@@ -29,14 +29,14 @@ final class Words {
         };
     }
 
-    /// Empty for a step that says nothing to a person.
+    /// Returns empty for a step that is of no interest to a reader.
     static Optional<String> of(Object step) {
         return switch (step) {
             case Move move -> ofMove(move);
             case FreezeReply reply -> ofReply(reply);
             case PromotionStep promotion -> ofPromotion(promotion);
             case ClusterView.Opened taken ->
-                said("has to be cloned anew, " + Reason.TIMELINE_TAKEN + ": timeline " + taken.timeline()
+                said("must be cloned again, " + Reason.TIMELINE_TAKEN + ": timeline " + taken.timeline()
                         + " was opened under term " + taken.term() + " here: " + Reason.TIMELINE_TAKEN.meaning());
             case Object _ -> Optional.empty();
         };
@@ -45,7 +45,7 @@ final class Words {
     private static Optional<String> ofMove(Move move) {
         return switch (move) {
             case Move.Fence(Term term, var _, String why) -> said("fences term " + term + ": " + why);
-            case Move.Start _ -> said("starts its server, as a standby");
+            case Move.Start _ -> said("starts its server as a standby");
             case Move.Stop _ -> said("stops its server");
             case Move.Follow(NodeId upstream) -> said("follows n" + upstream);
             case Move.Rejoin(NodeId upstream, boolean _) -> said("rejoins n" + upstream);
@@ -61,18 +61,18 @@ final class Words {
 
     private static Optional<String> ofReply(FreezeReply reply) {
         return switch (reply) {
-            case FreezeReply.Promise _ -> said("promises the term, and stops receiving");
-            case FreezeReply.Alive _ -> said("does not promise: it heard the primary a moment ago");
+            case FreezeReply.Promise _ -> said("promises the term and stops receiving WAL");
+            case FreezeReply.Alive _ -> said("does not promise: it is still in contact with the primary");
             case FreezeReply.Ignore _ -> Optional.empty();
         };
     }
 
     private static Optional<String> ofPromotion(PromotionStep step) {
         return switch (step) {
-            case PromotionStep.FetchTail(var tail) -> said("fetches the end of the log from n" + tail.from());
+            case PromotionStep.FetchTail(var tail) -> said("fetches the WAL tail from n" + tail.from());
             case PromotionStep.Call _ -> said("calls pg_promote");
             case PromotionStep.Done _ -> said("is writable");
-            case PromotionStep.Abandon(String why) -> said("gives its promotion up: " + why);
+            case PromotionStep.Abandon(String why) -> said("abandons its promotion: " + why);
             case PromotionStep.Refuse(String why) -> said("refuses its promotion: " + why);
             case PromotionStep.Accept _,
                     PromotionStep.Claim _,

@@ -1,4 +1,4 @@
-/// Stories of the simulation in words that a DBA can read: what happened to the fleet, and what it did.
+/// Readable transcripts of simulated scenarios: the faults and requests, and the cluster's reaction to them.
 @NullMarked
 package io.pgbaton.simulation.transcript;
 
