@@ -8,7 +8,7 @@
   </parent>
   <artifactId>service-http</artifactId>
   <name>pgbaton service-http</name>
-  <description>What the three services have in common: how they answer HTTP, and their clock</description>
+  <description>HTTP, authentication, audit and metrics infrastructure shared by the three services</description>
 
   <dependencies>
     <dependency>

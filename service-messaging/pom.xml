@@ -8,7 +8,7 @@
   </parent>
   <artifactId>service-messaging</artifactId>
   <name>pgbaton service-messaging</name>
-  <description>How the monitor and the notifier read Kafka: SmallRye Reactive Messaging with the fleet's login and signatures</description>
+  <description>SmallRye Reactive Messaging channels with the fleet's Kafka authentication and record signatures</description>
 
   <dependencies>
     <dependency>

@@ -30,8 +30,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Tells as events who asked what of this service, and what became of it. Nobody who asks waits for Kafka; each
-/// entry stands in the log of the service, too, so that none is lost with it.
+/// Publishes audit events: who requested what from this service, and with what result. Callers never wait for
+/// Kafka. Each entry is also written to the service log, so it survives a Kafka outage.
 @ApplicationScoped
 public class AuditTrail {
 
@@ -46,7 +46,7 @@ public class AuditTrail {
             TimeUnit.MINUTES,
             new ArrayBlockingQueue<>(MOST_WAITING),
             Thread.ofPlatform().daemon().name("pgbaton-audit").factory(),
-            (_, _) -> LOG.error("Kafka is away and {} entries wait for it: one stands in this log only", MOST_WAITING));
+            (_, _) -> LOG.error("Failed to queue an audit event: {} events are already waiting for Kafka. The event is recorded only in the service log", MOST_WAITING));
     private @Nullable KafkaProducer<byte[], byte[]> producer;
 
     AuditTrail(
@@ -55,8 +55,11 @@ public class AuditTrail {
         this.bus = credentials.bus(servers);
     }
 
-    /// `cluster` is [ClusterId#FLEET] for what is about no single one. `details` is a sentence for a person;
-    /// `data` has the same facts by name: `principal`, `role`, `address`, `action`, … and never a secret.
+    /// Logs an audit event and queues it for Kafka.
+    ///
+    /// @param cluster [ClusterId#FLEET] if the event does not concern a single cluster
+    /// @param details a human-readable sentence
+    /// @param data the same facts by name (`principal`, `role`, `address`, `action`, …); never a secret
     public void tell(EventKind kind, ClusterId cluster, String details, Map<String, String> data) {
         LOG.info("{} {}: {} {}", kind.wireName(), cluster, details, data);
         boolean good = kind != EventKind.ACCESS_DENIED && kind != EventKind.SIGNATURE_REFUSED;
@@ -79,11 +82,11 @@ public class AuditTrail {
         try {
             var _ = open().send(record, (_, problem) -> {
                 if (problem != null) {
-                    LOG.warn("not told on the bus: {}: {}", event.id(), BusProblem.of(problem));
+                    LOG.warn("Failed to publish audit event {} to Kafka: {}", event.id(), BusProblem.of(problem));
                 }
             });
         } catch (KafkaException e) {
-            LOG.warn("not told on the bus: {}: {}", event.id(), BusProblem.of(e));
+            LOG.warn("Failed to publish audit event {} to Kafka: {}", event.id(), BusProblem.of(e));
         }
     }
 
@@ -91,7 +94,7 @@ public class AuditTrail {
         KafkaProducer<byte[], byte[]> open = producer;
         if (open == null) {
             Map<String, Object> settings = ClientSettings.producer(bus, "pgbaton-audit");
-            // its thread may wait for a broker that is away
+            // The producer has a dedicated thread, so it can wait for an unavailable broker.
             settings.put("max.block.ms", 60_000);
             settings.put("delivery.timeout.ms", 60_000);
             settings.put("buffer.memory", 1L << 20);
@@ -101,7 +104,7 @@ public class AuditTrail {
         return open;
     }
 
-    /// What cannot be told within a second stands in the log.
+    /// Events that cannot be published within one second remain only in the service log.
     void close(@Observes ShutdownEvent event) {
         thread.shutdown();
         try {

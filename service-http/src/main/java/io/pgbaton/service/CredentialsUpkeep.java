@@ -7,7 +7,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Observes;
 import java.util.Optional;
 
-/// Renews this service's credentials for as long as it runs.
+/// Renews this service's credentials automatically while the service runs.
 @ApplicationScoped
 class CredentialsUpkeep {
 

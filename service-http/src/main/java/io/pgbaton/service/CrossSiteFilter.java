@@ -13,18 +13,18 @@ import java.util.Optional;
 import java.util.Set;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 
-/// Asks [CrossSiteRules] before anything else sees a request, also for Quarkus's own routes.
+/// Applies [CrossSiteRules] before any other handler, including Quarkus's own routes.
 @ApplicationScoped
 class CrossSiteFilter {
 
     private static final int FIRST = 1_000;
 
-    /// What comes there is signed, and means nothing otherwise. Slack sends forms.
+    /// Webhooks are authenticated by their signature and need not be JSON: Slack posts forms.
     private static final String SIGNED = "/api/v1/hooks/";
 
     private final CrossSiteRules rules;
 
-    /// `hosts` are names that others know this service by, beside its host's and the one it listens at.
+    /// `hosts` lists the service's DNS names in addition to the host name and the listen address.
     CrossSiteFilter(
             @ConfigProperty(name = "pgbaton.http.hosts") Optional<List<String>> hosts,
             @ConfigProperty(name = "quarkus.http.host") String listening) {
@@ -44,7 +44,7 @@ class CrossSiteFilter {
                 .ifPresentOrElse(refusal -> refuse(exchange, refusal), exchange::next);
     }
 
-    /// Nobody reads the body any more, so the connection ends, too.
+    /// Also closes the connection, because the request body will not be read.
     private static void refuse(RoutingContext exchange, CrossSiteRules.Refusal refusal) {
         exchange.response().putHeader(HttpHeaders.CONNECTION, "close");
         Problem.of(refusal.status(), refusal.error()).end(exchange.response());

@@ -11,11 +11,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Which requests are refused because a page of another site may have had a browser send them: it does what any
-/// page says, and it may stand in the right network, or be logged in.
+/// Protects against cross-site request forgery (CSRF). A page on another site can make a browser send requests, and
+/// that browser may be on the internal network or have a session.
 ///
-/// Whoever owns a name can have it lead to the address of a service, and his page is then the service's own to
-/// the browser (DNS rebinding). So only `names` are served, and numeric addresses, which are nobody's.
+/// Also protects against DNS rebinding, in which an attacker points a domain at the service's address so that the
+/// browser treats the attacker's page as same-origin. The `Host` header must therefore be one of `names` or an IP
+/// address.
 record CrossSiteRules(Set<String> names) {
 
     private static final Pattern NUMERIC = Pattern.compile("\\[.*]|\\d{1,3}(\\.\\d{1,3}){3}");
@@ -31,7 +32,7 @@ record CrossSiteRules(Set<String> names) {
                 .collect(Collectors.toUnmodifiableSet());
     }
 
-    /// `error` says what would be right.
+    /// `error` explains how to correct the request.
     record Refusal(int status, String error) {}
 
     Optional<Refusal> refusal(HttpMethod method, MultiMap headers) {
@@ -39,18 +40,18 @@ record CrossSiteRules(Set<String> names) {
         if (host != null && !isOurs(nameIn(host))) {
             return refuse(
                     421,
-                    "this service is not known as \"" + nameIn(host)
-                            + "\": ask for it by its address, or add that name to pgbaton.http.hosts in its configuration");
+                    "Host name \"" + nameIn(host)
+                    + "\" is not allowed. Use the service's IP address, or add the name to pgbaton.http.hosts in its configuration");
         }
         if (CHANGE_NOTHING.contains(method)) {
             return Optional.empty();
         }
         if (isForeign(headers, host)) {
-            return refuse(403, "a page of another site may change nothing here");
+            return refuse(403, "Cross-site requests are not allowed to make changes");
         }
         return isJson(headers.get(HttpHeaders.CONTENT_TYPE))
                 ? Optional.empty()
-                : refuse(NO_JSON, "only JSON is taken: say Content-Type: application/json");
+                : refuse(NO_JSON, "Only JSON is accepted. Set Content-Type: application/json");
     }
 
     private static Optional<Refusal> refuse(int status, String error) {
@@ -61,7 +62,7 @@ record CrossSiteRules(Set<String> names) {
         return names.contains(name) || NUMERIC.matcher(name).matches();
     }
 
-    /// Browsers say where a request comes from, and let no page say it otherwise. Programs say nothing.
+    /// Browsers set these headers and do not let scripts override them. Other clients omit them.
     private static boolean isForeign(MultiMap headers, @Nullable String host) {
         String site = headers.get("Sec-Fetch-Site");
         String origin = headers.get(HttpHeaders.ORIGIN);
@@ -69,12 +70,12 @@ record CrossSiteRules(Set<String> names) {
                 || (origin != null && !origin.replaceFirst("^https?://", "").equalsIgnoreCase(host));
     }
 
-    /// The one kind that no form can send, and no script without asking first.
+    /// A form cannot send JSON, and a cross-origin script needs a CORS preflight to do so.
     private static boolean isJson(@Nullable String type) {
         return type != null && type.split(";", 2)[0].strip().equalsIgnoreCase("application/json");
     }
 
-    /// Without port and the root's dot.
+    /// Returns the host without the port and the trailing dot.
     private static String nameIn(String host) {
         return host.strip().toLowerCase(Locale.ROOT).replaceFirst("\\.?(:\\d*)?$", "");
     }

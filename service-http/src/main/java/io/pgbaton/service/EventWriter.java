@@ -28,8 +28,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Writes events to the bus for a service that keeps them until Kafka has them: nothing waits here. What is
-/// told for the audit goes by [AuditTrail].
+/// Writes events to Kafka without queuing them; the calling service retains each event until Kafka acknowledges it.
+/// Audit events use [AuditTrail] instead.
 @ApplicationScoped
 public class EventWriter implements AutoCloseable {
 
@@ -50,8 +50,8 @@ public class EventWriter implements AutoCloseable {
         this.bus = bus;
     }
 
-    /// Waits for some seconds at most, and answers the ids of those that Kafka has. The others may be there,
-    /// too: they are to be written again, under the same ids.
+    /// Blocks for at most a few seconds and returns the IDs of the events that Kafka acknowledged. The other events
+    /// may also have been written; the caller must retry them with the same IDs.
     public synchronized Set<String> write(List<ClusterEvent> events) {
         Set<String> written = ConcurrentHashMap.newKeySet();
         if (events.isEmpty()) {
@@ -62,7 +62,7 @@ public class EventWriter implements AutoCloseable {
             KafkaProducer<byte[], byte[]> open = open();
             for (ClusterEvent event : events) {
                 if (refused.get() != null) {
-                    break; // each further one would wait as long
+                    break; // each further send would block for the same timeout
                 }
                 var _ = open.send(record(event), (_, problem) -> {
                     if (problem == null) {
@@ -78,7 +78,7 @@ public class EventWriter implements AutoCloseable {
         }
         Exception problem = refused.get();
         if (problem != null) {
-            LOG.warn("{} events wait for Kafka: {}", events.size() - written.size(), BusProblem.of(problem));
+            LOG.warn("Failed to publish {} events to Kafka; they will be retried: {}", events.size() - written.size(), BusProblem.of(problem));
         }
         return new HashSet<>(written);
     }

@@ -3,8 +3,9 @@ package io.pgbaton.service;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/// In which format `/metrics` is answered: Prometheus's plain text, which everything reads, and OpenMetrics only for
-/// who asks for it and prefers it (RFC 9110: by the `q` of each kind in the header `Accept`).
+/// The response format of `/metrics`. The default is the Prometheus text format, which every scraper supports.
+/// OpenMetrics is used only if the client prefers it, according to the `q` values in the `Accept` header (RFC
+/// 9110).
 public enum MetricsFormat {
     PLAIN("text/plain"),
     OPEN_METRICS("application/openmetrics-text");
@@ -15,8 +16,8 @@ public enum MetricsFormat {
         this.mediaType = mediaType;
     }
 
-    /// What Quarkus's exporter takes for a request for this format: it answers OpenMetrics to who takes everything, and
-    /// refuses who names it without the very version and character set that it has.
+    /// Returns the `Accept` value that makes Quarkus's exporter use this format. The exporter returns OpenMetrics
+    /// for `*/*`, but rejects the OpenMetrics media type unless its version and charset match exactly.
     public String accept() {
         return this == OPEN_METRICS ? "*/*" : mediaType;
     }
@@ -26,7 +27,7 @@ public enum MetricsFormat {
         return open > 0 && open > quality(accept, PLAIN) ? OPEN_METRICS : PLAIN;
     }
 
-    /// Wildcards ask for neither.
+    /// Wildcards count for neither format.
     private static double quality(@Nullable String accept, MetricsFormat format) {
         double best = 0;
         for (String range : accept == null ? new String[0] : accept.split(",", -1)) {

@@ -11,17 +11,19 @@ import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.inject.Produces;
 import java.util.Set;
 
-/// `/metrics` in plain text for everybody who does not prefer OpenMetrics: the exporter would give these to whoever
-/// does not say what he wants. And as `promtool check metrics` wants it: the libraries' own meters lack help texts, and
-/// two have names that say something else. All of pgbaton's begin with its name.
+/// Serves `/metrics` in the Prometheus text format unless the client prefers OpenMetrics, which would otherwise be
+/// the exporter's default.
+///
+/// Also makes the output pass `promtool check metrics`: library meters lack help texts, and two have misleading
+/// names. All pgbaton metrics have the prefix `pgbaton`.
 @ApplicationScoped
 class PlainMetrics {
 
     private static final String PATH = "/metrics";
-    /// In nanoseconds, which process.cpu.usage tells as well, and in parts that no format knows.
+    /// The first is in nanoseconds and duplicates process.cpu.usage. The second has series that no format supports.
     private static final Set<String> UNFIT = Set.of("process.cpu.time", "http.server.connections");
     private static final String NOTIFIER = "notifier.";
-    /// Before the exporter's own route.
+    /// Runs before the exporter's route.
     private static final int EARLY = 100;
 
     @Produces

@@ -8,8 +8,8 @@ import java.util.logging.LogRecord;
 import org.jboss.logmanager.ExtLogRecord;
 import org.jboss.logmanager.formatters.PatternFormatter;
 
-/// Every line of the log is one line, and no terminal obeys it: servers, receivers and whoever writes to the bus have
-/// their words in it.
+/// Escapes control characters and line breaks in log messages. Messages can contain untrusted text from PostgreSQL
+/// servers, receivers and Kafka records.
 @LoggingFilter(name = "printable")
 public final class PrintableLog implements Filter {
 

@@ -6,36 +6,37 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 
-/// What all services have in common of who they are and whom they believe, as `pgbaton.security.…`.
+/// The `pgbaton.security.…` settings, which all services share.
 @ConfigMapping(prefix = "pgbaton.security")
 public interface SecurityConfig {
 
-    /// The folder that `pgbaton security` made for this service: its certificates and keys.
+    /// The directory with this service's certificates and keys, as created by `pgbaton security`.
     Optional<Path> credentials();
 
-    /// Of the failover service: the folder of the fleet's authority, by which this instance enrols nodes and
-    /// renews certificates. One instance has it.
+    /// Failover service only: the CA directory, used to enroll nodes and renew certificates. Set it on one
+    /// instance.
     Optional<Path> authority();
 
-    /// What becomes of records on the bus that are not signed well: `require`, `warn` or `off`, and for single
-    /// clusters such as `require, orders=warn`. Without credentials nothing is looked at.
+    /// How to handle Kafka records without a valid signature: `require`, `warn` or `off`. Individual clusters can
+    /// be overridden, as in `require, orders=warn`. Signatures are not verified without credentials.
     @WithDefault("require")
     String signatures();
 
-    /// Allows this service to be reached by others without TLS and login.
+    /// Allows the service to accept remote connections without TLS and authentication.
     @WithDefault("false")
     boolean insecure();
 
-    /// TLS on HTTP; `auto`: with credentials, unless it listens on this host alone.
+    /// Whether HTTP uses TLS. With `auto`, TLS is enabled if the service has credentials and listens on a
+    /// non-loopback address.
     @WithDefault("auto")
     Choice https();
 
-    /// Whether callers have to say who they are; `auto`: as soon as there is a way to, by credentials or by a
-    /// provider (`quarkus.oidc.auth-server-url`).
+    /// Whether callers must authenticate. With `auto`, authentication is required if credentials or an OIDC
+    /// provider (`quarkus.oidc.auth-server-url`) are configured.
     @WithDefault("auto")
     Choice login();
 
-    /// What those may do whom a provider gives a group or role, by its name:
+    /// Maps a group or role of the OIDC provider to pgbaton grants, as in
     /// `pgbaton.security.roles.dba=operator:orders-*`.
     Map<String, String> roles();
 

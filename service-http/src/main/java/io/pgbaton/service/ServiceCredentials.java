@@ -15,12 +15,12 @@ import jakarta.inject.Inject;
 import java.util.Map;
 import java.util.Optional;
 
-/// Who this service is to others, and how it reaches Kafka: by its credentials, unless `pgbaton.kafka.…` says
-/// otherwise.
+/// This service's identity and Kafka connection settings. Kafka connections use the service's credentials unless
+/// `pgbaton.kafka.…` overrides them.
 @ApplicationScoped
 public class ServiceCredentials {
 
-    /// Where Kafka is looked for without `pgbaton.bus`.
+    /// The default of `pgbaton.bus`.
     public static final String DEFAULT_BUS = "127.0.0.1:9092";
 
     private static final String KAFKA = "pgbaton.kafka";
@@ -35,7 +35,7 @@ public class ServiceCredentials {
         security = BusSecurity.NONE;
     }
 
-    /// Those of a service that has none.
+    /// Returns an instance for a service without credentials.
     public static ServiceCredentials none() {
         return new ServiceCredentials();
     }
@@ -54,14 +54,15 @@ public class ServiceCredentials {
         } catch (IllegalArgumentException e) {
             throw new ConfigurationException(e.getMessage());
         }
-        // here, since no client of Kafka is made without this
+        // Checked here because every Kafka client depends on this bean.
         String servers = all.getOptionalValue("pgbaton.bus", String.class).orElse(DEFAULT_BUS);
         PlainPortCheck.problem(new BusAddress(servers, security), KAFKA + ".").ifPresent(why -> {
-            throw new ConfigurationException("pgbaton.bus: Kafka at " + servers + ": " + why);
+            throw new ConfigurationException("pgbaton.bus: cannot use Kafka at " + servers + ": " + why);
         });
     }
 
-    /// Empty where it has none: then nothing is signed, and HTTP has neither TLS nor login.
+    /// Returns the credentials, if configured. Without them, records are not signed and pgbaton provides neither
+    /// TLS nor authentication for HTTP.
     public Optional<LiveCredentials> own() {
         return credentials;
     }
@@ -70,7 +71,7 @@ public class ServiceCredentials {
         return records;
     }
 
-    /// The way to Kafka's bootstrap servers, `host:port[,host:port]`.
+    /// Returns the connection settings for the given bootstrap servers, `host:port[,host:port]`.
     public BusAddress bus(String servers) {
         return new BusAddress(servers, security, records);
     }

@@ -16,8 +16,8 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiPredicate;
 
-/// Tells of the records that this service refused since nobody who may say such things has signed them (rule
-/// D3): in its metrics, and as events of the clusters that they were about.
+/// Reports records that have no valid signature from an authorized sender (rule D3), as metrics and as events of
+/// the affected clusters.
 @ApplicationScoped
 public class SignatureAlarm {
 
@@ -28,14 +28,14 @@ public class SignatureAlarm {
     private final MeterRegistry registry;
     private final Map<Matter, Count> told = new ConcurrentHashMap<>();
 
-    /// What is told once in a while, however many there are.
+    /// At most one event is published per key and interval.
     private record Matter(ClusterId cluster, RefusedRecord.Reason reason) {}
 
     private static final class Count {
         private long untold;
         private long said = System.nanoTime() - QUIET;
 
-        /// How many there were since they were told last; zero while it is too early to tell.
+        /// Counts a violation. Returns the number since the last report, or zero if the next report is not due.
         synchronized long add() {
             untold++;
             long now = System.nanoTime();
@@ -55,14 +55,14 @@ public class SignatureAlarm {
         this.registry = registry;
     }
 
-    /// All of them from the start: an alert has to see the first one.
+    /// Registers every counter at startup, so that an alert rule sees the first increment.
     void start(@Observes StartupEvent event) {
         refused.ifPresent(records -> {
             for (Topic topic : Topic.values()) {
                 for (RefusedRecord.Reason reason : RefusedRecord.Reason.values()) {
                     RefusedRecords.Kind kind = new RefusedRecords.Kind(topic.topicName(), reason);
                     FunctionCounter.builder("pgbaton.signatures.refused", records, each -> each.count(kind))
-                            .description("records on the bus that were not signed by who has to say such things")
+                            .description("Kafka records without a valid signature from an authorized sender")
                             .tag("topic", topic.topicName())
                             .tag("reason", reason.word())
                             .register(registry);
@@ -71,8 +71,9 @@ public class SignatureAlarm {
         });
     }
 
-    /// From now on tells events of those for which `isOurs` holds, by topic and cluster: the cluster exists,
-    /// and no other service tells of the same record. It is asked on the thread that reads.
+    /// Starts publishing events for the violations that `shouldReport` accepts, by topic and cluster. It should
+    /// accept a violation only if the cluster exists and no other service reports the same record. It is called on
+    /// the consumer thread.
     public void tellOf(BiPredicate<String, ClusterId> isOurs) {
         refused.ifPresent(records -> records.tell(record -> clusterOf(record)
                 .filter(cluster -> isOurs.test(record.topic(), cluster))
@@ -95,8 +96,8 @@ public class SignatureAlarm {
             audit.tell(
                     EventKind.SIGNATURE_REFUSED,
                     cluster,
-                    (record.dropped() ? "dropped " : "took, and would drop with signatures=require, ") + what + " on "
-                            + record.topic() + ": " + record.details(),
+                    (record.dropped() ? "Dropped " : "Accepted ") + what + " on " + record.topic()
+                    + (record.dropped() ? "" : " that signatures=require would drop") + ": " + record.details(),
                     Map.of(
                             "topic",
                             record.topic(),

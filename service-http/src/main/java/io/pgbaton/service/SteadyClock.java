@@ -5,8 +5,9 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 
-/// The time of day at the start plus what the monotonic clock counted since: a clock set by hand makes no node look
-/// silent, and no retry wait for an hour. (The monotonic clock follows NTP's rate, so the two stay together.)
+/// A clock that adds the elapsed monotonic time to the wall-clock time at startup. Setting the system clock
+/// therefore neither makes a node appear silent nor delays a retry. NTP also adjusts the rate of the monotonic
+/// clock, so the two do not drift apart.
 public final class SteadyClock extends Clock {
 
     private final Instant start = Clock.systemUTC().instant();

@@ -1,4 +1,4 @@
-/// What the three services have in common: how they answer HTTP, and their clock.
+/// Infrastructure that the three services share: credentials, audit events, HTTP filters, metrics and the clock.
 @NullMarked
 package io.pgbaton.service;
 

@@ -13,7 +13,7 @@ class CrossSiteRulesTest {
 
     private static final CrossSiteRules RULES = new CrossSiteRules(Set.of("Services.example.com", "127.0.0.1"));
 
-    /// 0 when it is let through. `headers` are `name: value`.
+    /// Returns 0 if the request is allowed. Each header has the form `name: value`.
     private static int status(HttpMethod method, String... headers) {
         MultiMap sent = MultiMap.caseInsensitiveMultiMap();
         for (String header : headers) {
@@ -37,7 +37,7 @@ class CrossSiteRulesTest {
                 "services.example.com:8741",
                 "services.example.com."
             })
-    void aServiceIsKnownByItsNamesAndByAnyAddress(String host) {
+    void allowsConfiguredNamesAndIpAddresses(String host) {
         assertThat(status(HttpMethod.GET, "Host: " + host)).isZero();
     }
 
@@ -50,7 +50,7 @@ class CrossSiteRulesTest {
                 "127.0.0.1.evil.example",
                 "services"
             })
-    void aNameThatLeadsHereIsNotServed(String host) {
+    void rejectsUnknownHostName(String host) {
         assertThat(status(HttpMethod.GET, "Host: " + host)).isEqualTo(421);
         assertThat(RULES.refusal(
                         HttpMethod.GET, MultiMap.caseInsensitiveMultiMap().add("Host", host)))
@@ -58,14 +58,14 @@ class CrossSiteRulesTest {
     }
 
     @Test
-    void aProgramIsTakenAtItsWordAndNeedsToSayNoHost() {
+    void allowsNonBrowserClientWithoutHostHeader() {
         assertThat(post("Content-Type: application/json")).isZero();
         assertThat(post("Host: localhost", "Content-Type: application/json; charset=utf-8"))
                 .isZero();
     }
 
     @Test
-    void whatChangesSomethingIsJson() {
+    void requiresJsonForUnsafeMethods() {
         assertThat(post("Host: localhost")).isEqualTo(415);
         assertThat(post("Host: localhost", "Content-Type: text/plain")).isEqualTo(415);
         assertThat(status(HttpMethod.DELETE, "Host: localhost")).isEqualTo(415);
@@ -73,7 +73,7 @@ class CrossSiteRulesTest {
     }
 
     @Test
-    void aPageOfAnotherSiteChangesNothing() {
+    void rejectsCrossSiteChanges() {
         String json = "Content-Type: application/json";
         assertThat(post("Host: localhost:8742", json, "Origin: http://evil.example"))
                 .isEqualTo(403);

@@ -22,7 +22,7 @@ class MetricsFormatTest {
                 "application/openmetrics-text, text/plain",
                 ";;,,q=",
             })
-    void plainTextIsWhatOneGets(String accept) {
+    void defaultsToPlainText(String accept) {
         assertThat(MetricsFormat.of(accept)).isEqualTo(MetricsFormat.PLAIN);
     }
 
@@ -35,7 +35,7 @@ class MetricsFormatTest {
                 "application/openmetrics-text;version=1.0.0;q=0.5,application/openmetrics-text;version=0.0.1;q=0.4,"
                         + "text/plain;version=0.0.4;q=0.3,*/*;q=0.2",
             })
-    void openMetricsForWhoPrefersThem(String accept) {
+    void usesOpenMetricsWhenPreferred(String accept) {
         assertThat(MetricsFormat.of(accept)).isEqualTo(MetricsFormat.OPEN_METRICS);
     }
 }

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class PrintableLogTest {
 
     @Test
-    void aLineIsOneLineAndNothingIsObeyed() {
+    void escapesControlCharactersAndLineBreaks() {
         ExtLogRecord line = new ExtLogRecord(Level.INFO, "%s is up", ExtLogRecord.FormatStyle.PRINTF, "test");
         line.setParameters(new Object[] {"n1\u001b[2J\nERROR n2 100 %s"});
 

@@ -16,7 +16,8 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/// A service looks at Kafka's port before any client of Kafka does, which would end it for lack of memory.
+/// A service checks the Kafka port before it creates a client. A Kafka client would run out of memory on a response
+/// in another protocol.
 class ServiceCredentialsTest {
 
     private record Plain(
@@ -38,19 +39,19 @@ class ServiceCredentialsTest {
     }
 
     @Test
-    void aPortThatIsNoBrokersKeepsTheServiceFromStarting() throws IOException {
+    void failsToStartIfPortIsNotKafkaBroker() throws IOException {
         try (ServerSocket web = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1"))) {
             Thread.ofPlatform().daemon().start(() -> answerOnce(web));
             String servers = "127.0.0.1:" + web.getLocalPort();
 
             assertThatThrownBy(() -> withBusAt(servers))
                     .isInstanceOf(ConfigurationException.class)
-                    .hasMessage("pgbaton.bus: Kafka at " + servers + ": what answers at this port is no Kafka broker");
+                    .hasMessage("pgbaton.bus: cannot use Kafka at " + servers + ": the service on this port is not a Kafka broker");
         }
     }
 
     @Test
-    void aBrokerThatIsNotThereYetDoesNot() {
+    void startsIfBrokerIsUnavailable() {
         assertThat(withBusAt("127.0.0.1:1").own()).isEmpty();
     }
 
@@ -59,7 +60,7 @@ class ServiceCredentialsTest {
             client.getOutputStream().write("HTTP/1.1 400 Bad Request\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
             client.getInputStream().readAllBytes();
         } catch (IOException _) {
-            // it has read what it needs
+            // the client closed the connection
         }
     }
 }

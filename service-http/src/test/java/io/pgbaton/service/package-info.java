@@ -1,4 +1,4 @@
-/// How requests are read and answered.
+/// Tests of the shared service infrastructure.
 @NullMarked
 package io.pgbaton.service;
 

@@ -7,8 +7,8 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.common.TopicPartition;
 
-/// What was polled of one partition, as one record. The connector makes several objects of each record that it is
-/// given, on the event loops that answer HTTP: ten thousand at a time would hold these up.
+/// Wraps the polled records of one partition as a single record. The connector allocates several objects per record
+/// on the event loops that also serve HTTP, so ten thousand records at a time would stall them.
 final class Bundle extends ConsumerRecord<byte[], byte[]> {
 
     private static final byte[] NOTHING = {};
@@ -26,7 +26,7 @@ final class Bundle extends ConsumerRecord<byte[], byte[]> {
         return new ConsumerRecords<>(bundles, polled.nextOffsets());
     }
 
-    /// What was polled, without the partitions that have been given away since.
+    /// Returns the polled records, excluding partitions that have been revoked since the poll.
     static ConsumerRecords<byte[], byte[]> untie(ConsumerRecords<?, ?> bundles) {
         Map<TopicPartition, List<ConsumerRecord<byte[], byte[]>>> polled = new HashMap<>();
         for (TopicPartition log : bundles.partitions()) {

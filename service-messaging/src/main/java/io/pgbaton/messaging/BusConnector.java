@@ -34,15 +34,17 @@ import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.reactive.messaging.Message;
 import org.eclipse.microprofile.reactive.messaging.spi.Connector;
 
-/// SmallRye's connector to Kafka for channels that last as long as the service does. A channel begins when its topic is
-/// there, which may be long after the start, and begins anew with a new client when the old one failed, or when who
-/// takes its batches did. `@Incoming` methods get `ConsumerRecords<byte[], byte[]>`, one batch after the other: the
-/// next one is handed out when the last is acknowledged, and Kafka's client pauses meanwhile and keeps its place.
+/// Wraps SmallRye's Kafka connector for channels that last for the lifetime of the service. A channel starts once
+/// its topic exists, which may be long after startup. It reopens with a new client if the client or the batch
+/// handler fails.
+///
+/// `@Incoming` methods receive `ConsumerRecords<byte[], byte[]>`, one batch at a time. The next batch is delivered
+/// when the previous one is acknowledged; in the meantime the consumer pauses and keeps its position.
 ///
 /// A channel also reopens with a new client when its topic is deleted or gets a new ID ([TopicInspector]).
 ///
-/// Attributes of a channel beside those of `smallrye-kafka`: `from` ([ReadFrom]) where it reads all partitions and
-/// belongs to no group.
+/// In addition to the `smallrye-kafka` attributes, a channel that reads all partitions without a consumer group has
+/// the attribute `from` ([ReadFrom]).
 @ApplicationScoped
 @Connector(BusConnector.NAME)
 public class BusConnector implements InboundConnector {
@@ -57,7 +59,7 @@ public class BusConnector implements InboundConnector {
     private static final int LOOK_EVERY_MILLIS = 250;
     private static final int TOPIC_CHECK_SECONDS = 2;
 
-    /// Its own retries keep a client that may never come to itself; its own commits and health checks nobody needs.
+    /// SmallRye's retries reuse a client that may never recover. Its commits and health checks are not needed.
     private static final Map<String, String> ALWAYS = Map.ofEntries(
             Map.entry("batch", "true"),
             Map.entry("commit-strategy", "ignore"),
@@ -108,7 +110,7 @@ public class BusConnector implements InboundConnector {
         return topics;
     }
 
-    /// One channel as it is configured.
+    /// The configuration of one channel.
     private record Channel(String name, String topic, Optional<ReadFrom> from, Config config) {
 
         static Channel of(Config config) {
@@ -170,7 +172,8 @@ public class BusConnector implements InboundConnector {
                 "topic " + channel.topic() + " does not exist yet (the failover service creates it)");
     }
 
-    /// From where each partition is to be read; of a group's share its listener says it.
+    /// Returns the start offset of each partition. Empty for a consumer group, whose rebalance listener seeks
+    /// instead.
     private Map<TopicPartition, Long> places(Channel channel) {
         try (var asking = new org.apache.kafka.clients.consumer.KafkaConsumer<byte[], byte[]>(
                 settings.consumer(channel.name() + "-begin"))) {
@@ -256,12 +259,12 @@ public class BusConnector implements InboundConnector {
         }
     }
 
-    /// Whoever reads all partitions begins again, with all of them.
+    /// Reopens a channel that reads all partitions, so that it includes the new ones.
     private static final class PartitionsAdded extends RuntimeException {
         private static final long serialVersionUID = 1;
 
         PartitionsAdded(String topic) {
-            super("topic " + topic + " has other partitions than before");
+            super("the partition count of topic " + topic + " changed");
         }
     }
 }

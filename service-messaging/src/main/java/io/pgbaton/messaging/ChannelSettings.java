@@ -16,9 +16,9 @@ import org.apache.kafka.clients.producer.ProducerConfig;
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 
-/// Gives each channel's Kafka client what every other part's client has: the way to Kafka, the login, and the
-/// interceptors that sign and verify records. What the channel's own configuration says (`mp.messaging.incoming.…`)
-/// counts more.
+/// Applies pgbaton's standard Kafka client settings to each channel: bootstrap servers, authentication, and the
+/// interceptors that sign and verify records. The channel's own configuration (`mp.messaging.incoming.…`) takes
+/// precedence.
 @ApplicationScoped
 public class ChannelSettings implements ClientCustomizer<Map<String, Object>> {
 
@@ -50,7 +50,7 @@ public class ChannelSettings implements ClientCustomizer<Map<String, Object>> {
         return all;
     }
 
-    /// Of a consumer that speaks for a channel.
+    /// Returns the settings for a consumer of the given channel.
     Map<String, Object> consumer(String channel) {
         return ClientSettings.consumer(bus, client(channel));
     }
@@ -63,7 +63,7 @@ public class ChannelSettings implements ClientCustomizer<Map<String, Object>> {
         return application + "-" + channel;
     }
 
-    /// Of a channel of [BusConnector]: the others know no such value, and no way to read it.
+    /// Whether the channel uses [BusConnector]. Other channels have no batch counter and no converter to read one.
     private static boolean isOurs(Config channel) {
         return StreamSupport.stream(channel.getPropertyNames().spliterator(), false)
                 .anyMatch(PolledBatches.COUNT::equals);
@@ -79,7 +79,7 @@ public class ChannelSettings implements ClientCustomizer<Map<String, Object>> {
         settings.put(PolledBatches.COUNT, count);
     }
 
-    /// The connector reads some of them itself, and knows only texts.
+    /// SmallRye reads some of these settings itself and accepts only strings.
     private static Object asWritten(Object value) {
         return switch (value) {
             case Class<?> type -> type.getName();

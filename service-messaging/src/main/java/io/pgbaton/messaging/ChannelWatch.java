@@ -2,18 +2,20 @@ package io.pgbaton.messaging;
 
 import java.time.Duration;
 
-/// Hears how the channels of [BusConnector] are. Called on threads of theirs: it must not wait.
+/// Receives state changes of the channels of [BusConnector]. Methods are called on the channels' threads and must
+/// not block.
 public interface ChannelWatch {
 
     /// The channel is about to create a consumer for the topic with this ID. It reopens if the ID changes.
     void opens(String channel, String topicId);
 
-    /// From now on the channel reads `partitions` of its topic; with a group, as many as its share.
+    /// The channel has started reading `partitions` partitions of its topic. In a consumer group, this is the size
+    /// of its assignment.
     void reads(String channel, int partitions);
 
-    /// It reads nothing, and begins again by itself.
+    /// The channel has failed and will reopen automatically.
     void lost(String channel, Throwable why);
 
-    /// All that stood in what it reads this long ago has been taken.
+    /// Every record that was in the channel's partitions `ago` ago has been processed.
     void tookAll(String channel, Duration ago);
 }

@@ -9,11 +9,12 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
-/// Counts the batches that a consumer hands to the connector, where they wait until somebody takes them, and ties them
-/// up for it ([Bundle]). Made by Kafka's client; the last of its interceptors, after the one that leaves records out.
+/// Counts the batches that a consumer passes to the connector, which queues them until they are processed, and
+/// wraps each as a [Bundle]. The Kafka client instantiates it as the last interceptor, after the one that drops
+/// records.
 public final class PolledBatches implements ConsumerInterceptor<byte[], byte[]> {
 
-    /// Where it finds its counter.
+    /// The consumer setting that holds the counter.
     static final String COUNT = "pgbaton.polled";
 
     private @Nullable AtomicLong count;
@@ -34,11 +35,11 @@ public final class PolledBatches implements ConsumerInterceptor<byte[], byte[]> 
 
     @Override
     public void onCommit(Map<TopicPartition, OffsetAndMetadata> offsets) {
-        // nothing depends on it
+        // commits are not tracked
     }
 
     @Override
     public void close() {
-        // nothing is open
+        // nothing to release
     }
 }

@@ -10,8 +10,8 @@ import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.common.TopicPartition;
 
-/// Where a channel without a group begins to read, as its attribute `from` says: `beginning`; `PT15S` for what was
-/// written in the last 15 seconds; `last 500` for that many records of each partition.
+/// The start position of a channel without a consumer group, from its `from` attribute: `beginning`, a duration
+/// such as `PT15S` for the last 15 seconds, or `last 500` for the last 500 records of each partition.
 sealed interface ReadFrom {
 
     Duration PATIENCE = Duration.ofSeconds(5);
@@ -31,7 +31,7 @@ sealed interface ReadFrom {
                 : new Ago(Duration.parse(text));
     }
 
-    /// Asks Kafka. An offset of 0 means the oldest record there is.
+    /// Queries Kafka for the start offsets. Offset 0 means the oldest available record.
     default Map<TopicPartition, Long> places(Consumer<?, ?> consumer, Collection<TopicPartition> logs, Instant now) {
         return switch (this) {
             case Beginning() -> logs.stream().collect(Collectors.toMap(log -> log, _ -> 0L));

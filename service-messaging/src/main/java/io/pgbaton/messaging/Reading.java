@@ -19,8 +19,9 @@ import org.eclipse.microprofile.reactive.messaging.Message;
 import org.eclipse.microprofile.reactive.messaging.Metadata;
 import org.jspecify.annotations.Nullable;
 
-/// One run of a channel, from the first record to whatever ends it. Knows up to when all that was written has been
-/// taken: what is polled waits in the connector, so the place in the log alone does not tell.
+/// One run of a channel, from its first record until it fails or stops. Tracks the time up to which all records
+/// have been processed. The consumer's position alone does not show this, because polled batches are queued in the
+/// connector.
 ///
 /// @see BusConnector
 final class Reading {
@@ -31,10 +32,10 @@ final class Reading {
 
     private final String channel;
     private final ChannelWatch watch;
-    /// An event loop: the connector closes its client from there without waiting for the thread that polls, which may
-    /// be the one that calls.
+    /// An event loop. From there the connector closes its client without waiting for the polling thread, which may
+    /// be the caller.
     private final Executor loop;
-    /// Of each batch: handed to the connector, and acknowledged by who takes them.
+    /// The number of batches passed to the connector, and the number that the handler has acknowledged.
     private final AtomicLong polled = new AtomicLong();
     private final AtomicLong taken = new AtomicLong();
 
@@ -43,7 +44,7 @@ final class Reading {
 
     private long askedNanos = System.nanoTime() - EVERY_NANOS;
     private Map<TopicPartition, Long> ends = Map.of();
-    /// So many batches have to be taken until all is that stood there when it was asked.
+    /// The number of batches that must be acknowledged to reach the fetched end offsets.
     private long wanted = NONE;
 
     Reading(String channel, ChannelWatch watch, Executor loop) {
@@ -60,7 +61,7 @@ final class Reading {
         end.set(emitter);
     }
 
-    /// Once.
+    /// Ends the session. Only the first call has an effect.
     void end(Throwable why) {
         MultiEmitter<? super Message<?>> emitter = end.getAndSet(null);
         if (emitter != null) {
@@ -72,7 +73,7 @@ final class Reading {
         end.set(null);
     }
 
-    /// Asks between two polls, and not again before that is answered.
+    /// Runs a progress check between two polls, unless one is still pending.
     void look(KafkaConsumer<byte[], byte[]> consumer, Consumer<org.apache.kafka.clients.consumer.Consumer<?, ?>> more) {
         if (end.get() == null || !looking.compareAndSet(false, true)) {
             return;
@@ -86,7 +87,7 @@ final class Reading {
                 .with(_ -> looking.set(false), this::end);
     }
 
-    /// The batch as who takes it needs it. One that he fails at is read again, with all that came after it.
+    /// Unwraps a batch for the handler. If the handler fails, the batch and all later ones are read again.
     Message<?> handOut(Message<?> batch) {
         ConsumerRecords<?, ?> records = batch.getMetadata(IncomingKafkaRecordBatchMetadata.class)
                 .orElseThrow()
@@ -111,7 +112,7 @@ final class Reading {
             more.accept(consumer);
             lookFurther(consumer);
         } catch (TimeoutException _) {
-            // a partition has no leader: nobody can tell at the moment
+            // a partition has no leader, so progress is unknown until the next check
         }
     }
 
@@ -131,7 +132,7 @@ final class Reading {
         }
     }
 
-    /// What another reader of the group has by now is his.
+    /// A partition that was reassigned to another group member counts as reached.
     private static boolean isBeyond(
             org.apache.kafka.clients.consumer.Consumer<?, ?> consumer, TopicPartition log, long end) {
         return !consumer.assignment().contains(log) || consumer.position(log, PATIENCE) >= end;

@@ -6,7 +6,7 @@ import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// For a service that keeps no account of its channels itself: the log says what is lost.
+/// The default listener, for services that do not track their channels. It only logs state changes.
 @DefaultBean
 @ApplicationScoped
 class ToldChannels implements ChannelWatch {
@@ -15,21 +15,21 @@ class ToldChannels implements ChannelWatch {
 
     @Override
     public void opens(String channel, String topicId) {
-        LOG.debug("{} opens the topic with ID {}", channel, topicId);
+        LOG.debug("Channel {} is opening the topic with ID {}", channel, topicId);
     }
 
     @Override
     public void reads(String channel, int partitions) {
-        LOG.info("{} reads {} partitions", channel, partitions);
+        LOG.info("Channel {} is reading {} partitions", channel, partitions);
     }
 
     @Override
     public void lost(String channel, Throwable why) {
-        LOG.warn("{} reads nothing and begins again: {}", channel, why.toString());
+        LOG.warn("Failed to read channel {}; reopening it: {}", channel, why.toString());
     }
 
     @Override
     public void tookAll(String channel, Duration ago) {
-        // nobody asks how far it is
+        // progress is not tracked
     }
 }

@@ -1,4 +1,4 @@
-/// Channels of SmallRye Reactive Messaging on this fleet's Kafka.
+/// SmallRye Reactive Messaging channels that read the fleet's Kafka topics.
 @NullMarked
 package io.pgbaton.messaging;
 

@@ -4,10 +4,11 @@ import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.request.Request;
 import org.jspecify.annotations.Nullable;
 
-/// What rights depend on. `path` has neither `..` nor a query; `body` is null as long as nobody has read it.
+/// The properties of a request that authorization depends on. `path` is normalized and has no query. `body` is null
+/// until the body has been parsed.
 public record AccessRequest(
         String method, String path, @Nullable Body body) {
 
-    /// What a body asks for: `wish` is null where there is but one thing to ask for.
+    /// The operation that the body requests. `wish` is null if the route has only one operation.
     public record Body(ClusterId cluster, Request.@Nullable Wish wish, boolean dryRun) {}
 }

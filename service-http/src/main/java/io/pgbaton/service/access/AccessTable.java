@@ -14,23 +14,23 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// What each route of the three services takes. What is not in it is refused.
+/// The role that each route of the three services requires. Routes that are not listed are denied.
 public final class AccessTable {
 
-    /// With which clusters the role is needed.
+    /// The clusters for which the caller needs the role.
     private enum Extent {
-        /// With the one in the path.
+        /// The cluster in the path.
         NAMED,
-        /// With one at least: the answer has only those that the caller sees, or the body says which one is
-        /// meant.
+        /// At least one cluster. The response is filtered by the caller's grants, or the body names the cluster.
         SOME,
-        /// With all: what is told or done cannot be divided.
+        /// All clusters, because the response or action cannot be split by cluster.
         ALL,
-        /// With none: anybody may.
+        /// None: the route is public.
         NONE
     }
 
-    /// `role` is what it takes, and `least` what to check takes, or what can be said before the body is read.
+    /// `role` is the required role. `dryRunRole` is sufficient for a dry run, and is also checked before the body
+    /// is parsed.
     private record Row(Pattern method, Pattern path, AccessRole role, AccessRole least, Extent extent) {
 
         Row from(AccessRole lowest) {
@@ -39,13 +39,13 @@ public final class AccessTable {
     }
 
     private static final List<Row> ROWS = List.of(
-            // strangers hear no more than a status
+            // unauthenticated callers get only the status
             row(Extent.NONE, VIEWER, "GET", "/q/health(/[a-z]+)?"),
             row(Extent.NONE, VIEWER, "GET", "/(assets|webjars)/[\\w./@+-]+"),
             row(Extent.NONE, VIEWER, "GET", "/login(/(oidc|certificate))?"),
             row(Extent.NONE, VIEWER, "GET|POST|DELETE", "/api/v1/session"),
             row(Extent.SOME, VIEWER, "POST", "/api/v1/session/link"),
-            // what is sent there proves itself, by a join token or a signature
+            // these requests are authenticated by a join token or a signature
             row(Extent.NONE, VIEWER, "GET", "/api/v1/credentials/trust"),
             row(Extent.NONE, VIEWER, "POST", "/api/v1/credentials/(join|renew)"),
             row(Extent.NONE, VIEWER, "POST", "/api/v1/hooks/(pagerduty|slack)"),
@@ -53,7 +53,7 @@ public final class AccessTable {
             row(Extent.ALL, ADMIN, "GET|POST|DELETE", "/api/v1/credentials(/[\\w./-]+)?"),
             row(Extent.ALL, VIEWER, "GET", "/metrics"),
             row(Extent.SOME, VIEWER, "GET", "/q/openapi"),
-            // pages, and what keeps them right
+            // web UI pages and their live updates
             row(Extent.SOME, VIEWER, "GET", "/"),
             row(Extent.SOME, VIEWER, "GET", "/(events|findings|live/fleet|live/events)"),
             row(Extent.ALL, VIEWER, "GET", "/notifications"),
@@ -71,7 +71,7 @@ public final class AccessTable {
             // notifier
             row(Extent.ALL, VIEWER, "GET", "/api/v1/(deliveries|incidents|silences|targets|subscriptions/schema)"),
             row(Extent.ALL, OPERATOR, "GET", "/api/v1/(targets/preview|subscriptions)"),
-            // what is only tried changes nothing
+            // a dry run changes nothing
             row(Extent.ALL, ADMIN, "PUT", "/api/v1/subscriptions").from(OPERATOR),
             row(Extent.ALL, ADMIN, "PUT|DELETE", "/api/v1/subscriptions/[\\w.-]{1,100}")
                     .from(OPERATOR),
@@ -102,7 +102,7 @@ public final class AccessTable {
         return find(method, path).isPresent();
     }
 
-    /// The cluster that a path names.
+    /// Returns the cluster that the path names, if any.
     public static Optional<ClusterId> clusterIn(String path) {
         return ROWS.stream()
                 .filter(row -> row.extent() == Extent.NAMED)
@@ -112,7 +112,7 @@ public final class AccessTable {
                 .map(found -> new ClusterId(found.group("cluster")));
     }
 
-    /// `caller` is empty for who has not logged in.
+    /// `caller` is empty for an unauthenticated request.
     public static AccessVerdict decide(Optional<Caller> caller, AccessRequest request) {
         Optional<Row> row = find(request.method(), request.path());
         if (row.isPresent() && row.get().extent() == Extent.NONE) {
@@ -122,7 +122,7 @@ public final class AccessTable {
             return new AccessVerdict.LoginNeeded();
         }
         return row.map(found -> decide(caller.get(), request, found))
-                .orElseGet(() -> new AccessVerdict.Hidden("there is nothing at " + request.path()));
+                .orElseGet(() -> new AccessVerdict.Hidden("No resource at " + request.path()));
     }
 
     private static AccessVerdict decide(Caller caller, AccessRequest request, Row row) {
@@ -143,10 +143,10 @@ public final class AccessTable {
     private static AccessVerdict decide(Caller caller, AccessRole role, ClusterId cluster) {
         return caller.sees(cluster)
                 ? verdict(caller.may(role, cluster), caller, role, cluster.name())
-                : new AccessVerdict.Hidden("no cluster \"" + cluster + "\" is known to " + caller.name());
+                : new AccessVerdict.Hidden("Cluster \"" + cluster + "\" does not exist or is not visible to " + caller.name());
     }
 
-    /// Grants go by labels: who sets one gives rights, as who makes a token does.
+    /// Grants can select clusters by label, so setting a label is as privileged as creating a token.
     private static boolean changesRights(AccessRequest.@Nullable Body body) {
         return body != null && !body.dryRun() && body.wish() instanceof Request.LabelCluster;
     }
@@ -155,9 +155,9 @@ public final class AccessTable {
         if (allowed) {
             return new AccessVerdict.Allowed();
         }
-        String rights = caller.rights().isEmpty() ? " has no role here" : " is " + caller.rights();
+        String rights = caller.rights().isEmpty() ? " has no role" : " is " + caller.rights();
         return new AccessVerdict.Refused(
-                caller.name() + rights + ": this takes the role " + role.word() + " for " + what);
+                caller.name() + rights + ": this request requires the " + role.word() + " role for " + what);
     }
 
     private static AccessRole roleFor(AccessRequest.@Nullable Body body, Row row) {
@@ -167,7 +167,7 @@ public final class AccessTable {
         return body.wish() == null ? row.role() : roleFor(body.wish());
     }
 
-    /// What can be taken back and loses nothing is an operator's.
+    /// Operators may request actions that are reversible and lose no data.
     private static AccessRole roleFor(Request.Wish wish) {
         return switch (wish) {
             case Request.Switchover switchover -> switchover.byForce() ? ADMIN : OPERATOR;

@@ -1,15 +1,15 @@
 package io.pgbaton.service.access;
 
-/// What becomes of a request. `why` is a line for who asked.
+/// The result of an authorization check. `why` is a message for the caller.
 public sealed interface AccessVerdict {
 
     record Allowed() implements AccessVerdict {}
 
-    /// He has to say who he is.
+    /// The caller must authenticate.
     record LoginNeeded() implements AccessVerdict {}
 
     record Refused(String why) implements AccessVerdict {}
 
-    /// For him it is not there, whether it exists or not.
+    /// The response is 404, whether or not the resource exists.
     record Hidden(String why) implements AccessVerdict {}
 }

@@ -9,17 +9,19 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// Who asks, as far as he has proved it.
+/// An authenticated HTTP caller.
 ///
-/// @param name as events and the audit call him
-/// @param proof by what he proved it, for the audit: `token 4f2a…`, `certificate 51cc…`, `provider`
-/// @param until when his login ends
-/// @param labels by which his grants may name clusters; asked each time, since a stream outlasts them
+/// @param name the name shown in events and the audit log
+/// @param proof the authentication method, for the audit log: `token 4f2a…`, `certificate 51cc…` or `provider`
+/// @param until when the authentication expires
+/// @param labels the cluster labels that grants match; looked up on every check, because they can change during a
+///   stream
 public record Caller(String name, List<Grant> grants, String proof, Instant until, CommandLabels labels) {
 
     public static final String BY_CERTIFICATE = "certificate ";
 
-    /// Whoever comes to a service without login: he may do everything, and is called as he calls himself.
+    /// The caller of a service with authentication disabled. It has all permissions and uses the name that it
+    /// supplies.
     public static final Caller ANYBODY =
             new Caller("", List.of(Grant.everywhere(AccessRole.ADMIN)), "no login", Instant.MAX);
 
@@ -35,7 +37,7 @@ public record Caller(String name, List<Grant> grants, String proof, Instant unti
         return new Caller(name, grants, proof, until, known);
     }
 
-    /// The serial number of the certificate by which he proved it; empty when it was by something else.
+    /// Returns the serial number of the caller's certificate, or empty for other authentication methods.
     public Optional<String> certificate() {
         return proof.startsWith(BY_CERTIFICATE)
                 ? Optional.of(proof.substring(BY_CERTIFICATE.length()))
@@ -46,7 +48,7 @@ public record Caller(String name, List<Grant> grants, String proof, Instant unti
         return !name.isEmpty();
     }
 
-    /// `cluster` is [ClusterId#FLEET] for what concerns all clusters.
+    /// `cluster` is [ClusterId#FLEET] for operations that affect all clusters.
     public boolean may(AccessRole role, ClusterId cluster) {
         return grants.stream()
                 .anyMatch(grant -> cluster.equals(ClusterId.FLEET)
@@ -62,15 +64,15 @@ public record Caller(String name, List<Grant> grants, String proof, Instant unti
         return may(AccessRole.VIEWER, cluster);
     }
 
-    /// `operator of orders-*, viewer of *`; empty when he may nothing.
+    /// Describes the grants, as in `operator of orders-*, viewer of *`. Empty if there are none.
     public String rights() {
         return grants.stream()
                 .map(grant -> grant.role().word() + " of " + grant.clusters())
                 .collect(Collectors.joining(", "));
     }
 
-    /// His name, and what he said of himself or of his reason: `alice (planned maintenance)`. Of who has not
-    /// logged in there is only that.
+    /// Returns the name followed by the caller's remark, as in `alice (planned maintenance)`. For an anonymous
+    /// caller, returns only the remark.
     public String signed(@Nullable String remark) {
         if (remark == null || remark.isBlank() || remark.equals(name)) {
             return name;

@@ -4,14 +4,14 @@ import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.id.ClusterId;
 import java.util.Map;
 
-/// The labels that rights go by: those that were set by command, which takes an administrator of all clusters. What
-/// an agent.conf says is not among them, or root on one node would choose who may order its cluster about.
+/// The cluster labels that grants match. Only labels set by a command count, which requires the admin role for all
+/// clusters. Labels in agent.conf are excluded; otherwise root on one node could choose who controls its cluster.
 public interface CommandLabels {
 
-    /// Of a service that knows no clusters.
+    /// For a service that does not track clusters.
     CommandLabels NONE = _ -> Map.of();
 
-    /// As they are now, from memory; empty for a cluster that is not known.
+    /// Returns the current labels from memory, or an empty map for an unknown cluster.
     Map<String, String> labelsOf(ClusterId cluster);
 
     static Map<String, String> in(ClusterView view) {

@@ -1,6 +1,6 @@
 package io.pgbaton.service.access;
 
-/// Routes that this service answers by asking another one, which tells of them.
+/// Routes that this service proxies to another service, which audits them.
 public interface RoutesOfOthers {
 
     boolean has(String path);

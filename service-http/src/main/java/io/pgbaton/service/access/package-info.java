@@ -1,4 +1,4 @@
-/// Who may do what over HTTP: one table, and no other place decides.
+/// Authorization of HTTP requests. Every decision is made by one table.
 @NullMarked
 package io.pgbaton.service.access;
 

@@ -6,10 +6,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// How open a service is: `host` is where it listens.
+/// How exposed a service is to the network. `host` is its listen address.
 record Exposure(String host, boolean hasTls, boolean hasLogin) {
 
-    /// TLS costs browsers a warning about an authority that they do not know: on one host it protects nothing.
+    /// On loopback, TLS protects nothing and only causes a browser warning about an unknown CA.
     static boolean wantsTls(Choice https, boolean hasCredentials, String host) {
         return switch (https) {
             case ON -> true;
@@ -22,20 +22,20 @@ record Exposure(String host, boolean hasTls, boolean hasLogin) {
         return CertificateHosts.isLoopback(host);
     }
 
-    /// What is missing for others to reach it safely, in a line with what to do. Empty when nothing is, or
-    /// nobody else does.
+    /// Describes the missing protection and how to enable it. Empty if nothing is missing or the service listens on
+    /// loopback.
     Optional<String> problem() {
         List<String> missing = new ArrayList<>();
         if (!hasTls) {
             missing.add("TLS");
         }
         if (!hasLogin) {
-            missing.add("login");
+            missing.add("authentication");
         }
         return isLoopback(host) || missing.isEmpty()
                 ? Optional.empty()
-                : Optional.of("this service listens on " + host + " without " + String.join(" and ", missing)
-                        + ": set pgbaton.security.credentials (`pgbaton security init` makes them), or"
-                        + " quarkus.http.host=127.0.0.1");
+                : Optional.of("This service listens on " + host + " without " + String.join(" and ", missing)
+                + ". Set pgbaton.security.credentials (created by `pgbaton security init`), or set"
+                + " quarkus.http.host=127.0.0.1");
     }
 }

@@ -19,7 +19,8 @@ import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Keeps a service from being reached by others without TLS and login, unless its file says that this is meant.
+/// Prevents a service from starting on a non-loopback address without TLS and authentication, unless its
+/// configuration explicitly allows it.
 @ApplicationScoped
 public class ListeningCheck {
 
@@ -44,23 +45,23 @@ public class ListeningCheck {
         this.isMeant = config.insecure();
     }
 
-    /// That of a service that only its own host reaches.
+    /// Returns the check for a service that listens only on loopback.
     public static ListeningCheck onLoopback() {
         return new ListeningCheck();
     }
 
-    /// Before anything else starts; the port opens last.
+    /// Runs before all other startup observers. The port opens after them.
     void check(@Observes @Priority(Interceptor.Priority.PLATFORM_BEFORE) StartupEvent event, AuditTrail audit) {
         problem.ifPresent(line -> {
             if (!isMeant) {
-                throw new ConfigurationException(line + "; or, if this is meant, pgbaton.security.insecure=true");
+                throw new ConfigurationException(line + ". To start anyway, set pgbaton.security.insecure=true");
             }
             LOG.warn(line);
             audit.tell(EventKind.CONFIG_INSECURE, ClusterId.FLEET, line, Map.of());
         });
     }
 
-    /// What is unsafe about where it listens, a line for each thing.
+    /// Returns one warning for each security problem of the listener.
     public List<String> warnings() {
         return problem.stream().toList();
     }

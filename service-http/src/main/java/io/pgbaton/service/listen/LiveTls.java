@@ -10,8 +10,8 @@ import io.vertx.core.net.TrustOptions;
 import jakarta.enterprise.context.ApplicationScoped;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 
-/// Gives HTTP the service's own certificate, renewed ones too, and has callers show theirs if they have one. A
-/// certificate that was given to Quarkus stays: browsers may know its authority.
+/// Configures HTTPS with the service's certificate, including renewed ones, and requests an optional client
+/// certificate. A certificate configured in Quarkus takes precedence, because browsers may trust its CA.
 @ApplicationScoped
 public class LiveTls implements HttpServerOptionsCustomizer {
 

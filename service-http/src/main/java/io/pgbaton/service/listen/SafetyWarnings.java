@@ -9,16 +9,16 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 
-/// What is unsafe about this service, a line for each thing: where it listens, and how it reaches Kafka. Its answers
-/// about clusters say it, too, in a header: that is what people look at.
+/// Warnings about an insecure listener or Kafka connection. They are also added as a header to responses about
+/// clusters, where operators are most likely to notice them.
 @ApplicationScoped
 public class SafetyWarnings {
 
-    /// `pgbaton cluster show` reads it.
+    /// Read by `pgbaton cluster show`.
     static final String HEADER = "Pgbaton-Warning";
 
     private static final String CLUSTERS = "/api/v1/clusters";
-    /// Strangers have been sent away by then.
+    /// Runs after unauthenticated requests have been rejected.
     private static final int AFTER_ACCESS = 100;
 
     private final List<String> lines;

@@ -10,15 +10,15 @@ import java.io.Serial;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/// Has Quarkus's settings follow from ours, unless somebody has set them: with TLS there is one port, and it
-/// speaks nothing else; a provider of logins is there when its address is.
+/// Derives Quarkus settings from pgbaton's unless they are set explicitly. With TLS, the service has a single port
+/// that accepts only HTTPS. OIDC is enabled when the provider's URL is set.
 @Priority(Priorities.APPLICATION)
 public final class TlsSettings implements ConfigSourceInterceptor {
 
     @Serial
     private static final long serialVersionUID = 1;
 
-    /// A file's or a variable's; defaults of Quarkus rank below.
+    /// The lowest ordinal of a configuration file or environment variable. Quarkus defaults rank below it.
     private static final int SET_BY_SOMEBODY = 100;
 
     @Override
@@ -55,7 +55,7 @@ public final class TlsSettings implements ConfigSourceInterceptor {
                 host == null ? "" : host);
     }
 
-    /// Null when it is not set, or to nothing.
+    /// Returns null if the setting is missing or blank.
     private static @Nullable String text(ConfigSourceInterceptorContext context, String name) {
         ConfigValue found = context.proceed(name);
         return found == null || found.getValue() == null || found.getValue().isBlank() ? null : found.getValue();

@@ -1,4 +1,4 @@
-/// Where a service listens, with which certificate, and whether that is safe.
+/// The HTTP listener: its TLS configuration and the checks for insecure exposure.
 @NullMarked
 package io.pgbaton.service.listen;
 

@@ -18,12 +18,12 @@ import java.util.OptionalInt;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Tells who asked for a change and whether he was allowed to, and logins that were refused.
+/// Audits requests for changes, whether granted or denied, and failed authentication attempts.
 @ApplicationScoped
 class AccessAudit {
 
     private static final Duration QUIET = Duration.ofSeconds(10);
-    /// RFC 7239; an IPv6 address stands in brackets.
+    /// RFC 7239. An IPv6 address is enclosed in brackets.
     private static final Pattern FORWARDED =
             Pattern.compile("for=\"?\\[?([0-9a-fA-F.:]{3,45})]?\"?", Pattern.CASE_INSENSITIVE);
 
@@ -34,16 +34,16 @@ class AccessAudit {
     AccessAudit(AuditTrail trail, MeterRegistry metrics) {
         this.trail = trail;
         this.refused = Counter.builder("pgbaton.logins.refused")
-                .description("Requests with a token, certificate or password that does not count")
+                .description("Requests rejected because of an invalid token, certificate or password")
                 .register(metrics);
     }
 
-    /// `action` is what he asked for, in words; `more` are further facts by name.
+    /// `action` describes the request. `extraData` is added to the event's data.
     void allowed(Caller caller, RoutingContext exchange, ClusterId cluster, String action, Map<String, String> more) {
         trail.tell(
                 EventKind.ACCESS_GRANTED,
                 cluster,
-                caller.name() + " may: " + action,
+                "Access granted to " + caller.name() + ": " + action,
                 facts(caller, exchange, action, more));
     }
 
@@ -51,7 +51,7 @@ class AccessAudit {
         trail.tell(
                 EventKind.ACCESS_DENIED,
                 cluster,
-                "refused to " + caller.name() + ": " + action,
+                "Access denied to " + caller.name() + ": " + action,
                 facts(caller, exchange, action, Map.of("why", why)));
     }
 
@@ -67,7 +67,7 @@ class AccessAudit {
         return facts;
     }
 
-    /// Of one address at most one in ten seconds is told; all are counted.
+    /// Counts every failure, but publishes at most one event per address every ten seconds.
     void loginRefused(RoutingContext exchange, String why) {
         refused.increment();
         String address = addressOf(exchange);
@@ -76,7 +76,7 @@ class AccessAudit {
             trail.tell(
                     EventKind.ACCESS_DENIED,
                     ClusterId.FLEET,
-                    "a login from " + address + " was refused: " + why,
+                    "Authentication from " + address + " failed: " + why,
                     Map.of(
                             "address",
                             address,
@@ -89,14 +89,15 @@ class AccessAudit {
         }
     }
 
-    /// Those that the provider's mechanism refuses.
+    /// Audits failures of the OIDC mechanism.
     void providerRefused(@Observes AuthenticationFailureEvent event) {
         if (event.getEventProperties().get(RoutingContext.class.getName()) instanceof RoutingContext exchange) {
-            loginRefused(exchange, "the provider of logins does not know it, or it has ended");
+            loginRefused(exchange, "The OIDC token is invalid or has expired");
         }
     }
 
-    /// For whom the one at `address` says that he asks: a monitor passes on what people want. Nobody has to believe it.
+    /// Returns the client address from the `Forwarded` header, which the monitor sets when it proxies a request.
+    /// The value is not verified.
     private static Optional<String> clientOf(RoutingContext exchange) {
         return Optional.ofNullable(exchange.request().getHeader("Forwarded"))
                 .map(FORWARDED::matcher)

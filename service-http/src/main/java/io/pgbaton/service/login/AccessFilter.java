@@ -22,14 +22,14 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 
-/// Asks [AccessTable] about each request, also about those to Quarkus's own routes, before anything answers it.
+/// Checks every request against [AccessTable] before it is handled, including requests to Quarkus's own routes.
 @ApplicationScoped
 class AccessFilter {
 
-    /// After Quarkus knows who asks (200).
+    /// Runs after Quarkus's authentication (priority 200).
     private static final int AFTER_LOGIN = 150;
 
-    /// What was allowed here is told by [CurrentCaller], who knows what it is.
+    /// For these routes, [CurrentCaller] audits granted requests once the body has been parsed.
     private static final Pattern TOLD_LATER =
             Pattern.compile("/api/v1/(clusters/.*/requests|history/cleanup|subscriptions(/.*)?)");
 
@@ -74,7 +74,7 @@ class AccessFilter {
         }
         switch (verdict) {
             case AccessVerdict.Allowed _ -> pass(exchange, request, caller.isPresent());
-            case AccessVerdict.LoginNeeded _ -> askWho(exchange, rejected == null ? "log in first" : rejected);
+            case AccessVerdict.LoginNeeded _ -> askWho(exchange, rejected == null ? "Authentication required" : rejected);
             case AccessVerdict.Refused(String why) -> refuse(exchange, 403, why);
             case AccessVerdict.Hidden(String why) -> refuse(exchange, 404, why);
         }
@@ -94,7 +94,7 @@ class AccessFilter {
         return method.equals(HttpMethod.HEAD) ? "GET" : method.name();
     }
 
-    /// A session is no change.
+    /// Logging in or out is not audited as a change.
     private void tell(Caller caller, RoutingContext exchange, AccessRequest request, AccessVerdict verdict) {
         ClusterId cluster = AccessTable.clusterIn(request.path()).orElse(ClusterId.FLEET);
         String action = request.method() + " " + request.path();
@@ -109,12 +109,12 @@ class AccessFilter {
                 }
             }
             case AccessVerdict.LoginNeeded _ -> {
-                // nobody is known of whom to tell it
+                // there is no principal to audit
             }
         }
     }
 
-    /// That a session ends is nothing to tell.
+    /// An expired session is not audited as a failed login.
     private static boolean isOldCookie(RoutingContext exchange) {
         return exchange.request().getHeader(HttpHeaders.AUTHORIZATION) == null
                 && exchange.request().getCookie(CallerLogin.COOKIE) != null;
@@ -126,7 +126,7 @@ class AccessFilter {
             return;
         }
         if (!(AccessTable.decide(Optional.empty(), request) instanceof AccessVerdict.Allowed)) {
-            // nor does a browser show it to whoever sits there next
+            // keeps the browser from showing the response to its next user
             exchange.response().putHeader(HttpHeaders.CACHE_CONTROL, "no-store");
         }
         exchange.next();
@@ -145,7 +145,7 @@ class AccessFilter {
         refuse(exchange, 401, why);
     }
 
-    /// The page with its filter, to come back to.
+    /// Returns the path and query to return to after login.
     private static String shown(RoutingContext exchange) {
         String query = exchange.request().query();
         return exchange.normalizedPath()

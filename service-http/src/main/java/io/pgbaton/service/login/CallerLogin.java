@@ -23,16 +23,17 @@ import java.util.Optional;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 
-/// The ways in which a caller proves who he is: a token, the cookie of a page that was given one, a client
-/// certificate, or a provider of logins (OpenID Connect, which Quarkus speaks).
+/// Authenticates callers by bearer token, session cookie, client certificate or OpenID Connect (OIDC). Quarkus
+/// implements the OIDC flow.
 @ApplicationScoped
 public class CallerLogin {
 
-    /// Holds the token itself: so any instance of a service knows it, and what ends the token ends the session.
+    /// The cookie contains the token itself, so every instance accepts it and the session ends when the token
+    /// expires or is revoked.
     static final String COOKIE = "pgbaton_session";
 
     private static final String NAMELESS = "(no name)";
-    /// Where Quarkus notes `exp` of a provider's token, in seconds since 1970.
+    /// The attribute in which Quarkus stores the `exp` claim of an OIDC token, in epoch seconds.
     private static final String TOKEN_END = "quarkus.identity.expire-time";
     private static final String BEARER = "Bearer ";
 
@@ -57,8 +58,8 @@ public class CallerLogin {
         this.isOn = isPossible && config.login() != SecurityConfig.Choice.OFF;
         if (!isPossible && config.login() == SecurityConfig.Choice.ON) {
             throw new ConfigurationException(
-                    "pgbaton.security.login=on, and nobody could log in: set"
-                            + " pgbaton.security.credentials (`pgbaton security init` makes them) or quarkus.oidc.auth-server-url");
+                    "pgbaton.security.login=on requires an authentication method. Set"
+                    + " pgbaton.security.credentials (created by `pgbaton security init`) or quarkus.oidc.auth-server-url");
         }
         try {
             this.roles = RoleGrants.parse(config.roles());
@@ -73,12 +74,12 @@ public class CallerLogin {
         return CommandLabels.NONE;
     }
 
-    /// The same one, whose grants find clusters by their labels, too.
+    /// Returns a copy of the caller whose grants also match clusters by label.
     Caller amongClusters(Caller caller) {
         return caller.with(labels);
     }
 
-    /// Otherwise whoever comes may do everything.
+    /// Whether authentication is enabled. If it is not, every caller has all permissions.
     public boolean isOn() {
         return isOn;
     }
@@ -87,7 +88,7 @@ public class CallerLogin {
         return isOn && hasProvider;
     }
 
-    /// What is sent on purpose counts before what a browser adds by itself.
+    /// The `Authorization` header takes precedence over credentials that a browser adds automatically.
     LoginResult of(HttpServerRequest request) {
         if (request.getHeader(HttpHeaders.AUTHORIZATION) != null) {
             return bearer(request).map(this::ofToken).orElseGet(LoginResult.None::new);
@@ -97,18 +98,18 @@ public class CallerLogin {
         if (session instanceof LoginResult.Accepted) {
             return session;
         }
-        // a session that is over keeps nobody out who shows a certificate
+        // an expired session must not lock out a caller with a valid certificate
         LoginResult certificate = ofCertificate(request);
         return certificate instanceof LoginResult.None ? session : certificate;
     }
 
-    /// Whether by the token or certificate that came with this request nobody would be let in any more.
+    /// Whether the token or certificate of this request would now be rejected.
     public boolean isOver(RoutingContext exchange) {
         return of(exchange.request()) instanceof LoginResult.Rejected;
     }
 
-    /// By what another service can see for itself who asks: the token that came with the request, that of the page's
-    /// session, or the provider's. Empty for who proved it by something that is good for one connection.
+    /// Returns a token with which another service can authenticate the same caller: the bearer token, the session
+    /// token or the OIDC ID token. Empty for a client certificate, which is valid only for its own connection.
     public Optional<String> proofFor(RoutingContext exchange) {
         HttpServerRequest request = exchange.request();
         if (request.getHeader(HttpHeaders.AUTHORIZATION) != null) {
@@ -123,7 +124,7 @@ public class CallerLogin {
                         : Optional.empty());
     }
 
-    /// What is sent on purpose.
+    /// Returns the bearer token from the `Authorization` header.
     static Optional<String> bearer(HttpServerRequest request) {
         return Optional.ofNullable(request.getHeader(HttpHeaders.AUTHORIZATION))
                 .filter(header -> header.regionMatches(true, 0, BEARER, 0, BEARER.length()))
@@ -147,8 +148,8 @@ public class CallerLogin {
         }
     }
 
-    /// Somebody whom the provider knows; without a role that means something here he may nothing. Without a name he
-    /// would be taken for who comes where nobody has to log in, and who may do everything.
+    /// Returns the caller for an OIDC identity. A user without a mapped role has no permissions. A blank name is
+    /// replaced, because it would otherwise be mistaken for the anonymous caller, which has all permissions.
     Caller ofProvider(SecurityIdentity identity) {
         String name = identity.getPrincipal().getName();
         return new Caller(

@@ -14,8 +14,8 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Who sent the request that is being answered, for the resources; and the last word on what only they can
-/// read.
+/// Gives REST resources the caller of the current request, and makes the final authorization check once they have
+/// parsed the body.
 @ApplicationScoped
 public class CurrentCaller {
 
@@ -33,12 +33,12 @@ public class CurrentCaller {
         this.audit = audit;
     }
 
-    /// That of a service without login.
+    /// Returns an instance for a service with authentication disabled.
     public static CurrentCaller anybody() {
         return new CurrentCaller();
     }
 
-    /// [Caller#ANYBODY] where nobody has to log in.
+    /// Returns [Caller#ANYBODY] if authentication is disabled.
     public Caller get() {
         RoutingContext exchange = exchange();
         Caller known = exchange == null ? null : exchange.get(LoginMechanism.CALLER);
@@ -49,8 +49,8 @@ public class CurrentCaller {
         return request == null ? null : request.getCurrent();
     }
 
-    /// Whether he may have this done, which only its resource could read. Both answers go to the audit, unless
-    /// it was only to check; `facts` are further ones, by name.
+    /// Authorizes the operation in the request body. Denials are audited, and so are grants except for dry runs.
+    /// `auditData` is added to the audit event.
     public AccessVerdict mayAsk(AccessRequest.Body wanted, Map<String, String> facts) {
         Caller caller = get();
         RoutingContext exchange = exchange();
@@ -66,13 +66,13 @@ public class CurrentCaller {
             case AccessVerdict.Allowed _
             when !wanted.dryRun() -> audit.allowed(caller, exchange, wanted.cluster(), action, facts);
             case AccessVerdict.Allowed _, AccessVerdict.Hidden _, AccessVerdict.LoginNeeded _ -> {
-                // nothing was asked for that anybody has to hear of
+                // nothing to audit
             }
         }
         return verdict;
     }
 
-    /// `{"type":"switchover","to":2}`, or where it was asked.
+    /// Returns the operation as JSON, such as `{"type":"switchover","to":2}`, or else the method and path.
     private static String actionOf(AccessRequest.Body wanted, RoutingContext exchange) {
         return wanted.wish() == null
                 ? exchange.request().method().name() + " " + exchange.normalizedPath()

@@ -8,7 +8,7 @@ import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
 import jakarta.enterprise.context.ApplicationScoped;
 
-/// Health for who has not logged in, as a load balancer: the status, and nothing of what it comes from.
+/// Serves health checks to unauthenticated callers such as load balancers. The response contains only the status.
 @ApplicationScoped
 class HealthStatus {
 

@@ -11,8 +11,8 @@ import io.smallrye.mutiny.Uni;
 import io.vertx.ext.web.RoutingContext;
 import jakarta.enterprise.context.ApplicationScoped;
 
-/// Looks at each request before the provider's mechanism does, which would take any token for its own. What it
-/// finds it leaves with the request, for [AccessFilter].
+/// Authenticates each request before the OIDC mechanism, which would treat every token as its own. Stores the
+/// result in the routing context for [AccessFilter].
 @ApplicationScoped
 class LoginMechanism implements HttpAuthenticationMechanism {
 
@@ -49,7 +49,7 @@ class LoginMechanism implements HttpAuthenticationMechanism {
         };
     }
 
-    /// Only a provider has somewhere to send people to; [AccessFilter] answers everybody else.
+    /// Only OIDC has a redirect challenge. [AccessFilter] responds in all other cases.
     @Override
     public Uni<ChallengeData> getChallenge(RoutingContext exchange) {
         return Uni.createFrom().nullItem();

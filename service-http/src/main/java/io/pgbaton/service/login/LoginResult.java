@@ -2,14 +2,14 @@ package io.pgbaton.service.login;
 
 import io.pgbaton.service.access.Caller;
 
-/// What a request says of who sends it.
+/// The result of authenticating a request.
 public sealed interface LoginResult {
 
-    /// Nothing that is for us to judge.
+    /// The request has no credentials that pgbaton issued.
     record None() implements LoginResult {}
 
     record Accepted(Caller caller) implements LoginResult {}
 
-    /// `why` is a line for who sent it, and has nothing of what he sent.
+    /// `why` is a message for the caller. It never contains the credentials.
     record Rejected(String why) implements LoginResult {}
 }

@@ -23,10 +23,13 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// The login of a page: `POST /api/v1/session` with `{"token":"…"}` gives a cookie that no script can read and
-/// no other site can send, `DELETE` takes it back, `GET` says who is logged in. `POST /api/v1/session/link` gives who
-/// comes with a token a code for a link, which is taken in its place, once. `/login/oidc` leads to the provider of
-/// logins.
+/// Web UI sessions.
+///
+/// - `POST /api/v1/session` with `{"token":"…"}` sets an `HttpOnly`, `SameSite=Strict` cookie.
+/// - `DELETE /api/v1/session` clears the cookie.
+/// - `GET /api/v1/session` returns the current user.
+/// - `POST /api/v1/session/link` exchanges a bearer token for a single-use login code.
+/// - `/login/oidc` redirects to the OIDC provider.
 @ApplicationScoped
 class PageSession {
 
@@ -63,11 +66,11 @@ class PageSession {
                 ? textIn(exchange, "token")
                 : codes.take(code, System.nanoTime()).orElse("");
         if (token == null) {
-            refuse(exchange, 400, "the body has no token: {\"token\":\"…\"}");
+            refuse(exchange, 400, "The request body must contain a token: {\"token\":\"…\"}");
             return;
         }
         if (code != null && token.isEmpty()) {
-            refuse(exchange, "this link was used, or is too old: `pgbaton token link` makes another one");
+            refuse(exchange, "This login link has already been used or has expired. Run `pgbaton token link` to create a new one");
             return;
         }
         switch (logins.ofToken(token)) {
@@ -77,11 +80,11 @@ class PageSession {
             }
             case LoginResult.Rejected(String why) -> refuse(exchange, why);
             case LoginResult.None _ ->
-                refuse(exchange, "this is no token of this fleet: `pgbaton token create` makes one");
+                refuse(exchange, "This is not a token of this fleet. Run `pgbaton token create` to create one");
         }
     }
 
-    /// A cookie is no token here: what reads a page cannot make links of it.
+    /// Requires a bearer token rather than a cookie, so that a script in the web UI cannot create login links.
     private void lend(RoutingContext exchange) {
         Optional<String> token = CallerLogin.bearer(exchange.request())
                 .filter(sent -> logins.ofToken(sent) instanceof LoginResult.Accepted);
@@ -92,8 +95,8 @@ class PageSession {
                     JsonObject.of(
                             "error",
                             logins.isOn()
-                                    ? "a link is made of a token: `pgbaton token create` makes one"
-                                    : "nobody has to log in here: open the page as it is"));
+                                    ? "A login link requires a bearer token. Run `pgbaton token create` to create one"
+                                    : "Authentication is disabled. Open the web UI without a login link"));
             return;
         }
         String code = codes.lend(token.get(), System.nanoTime());
@@ -103,7 +106,7 @@ class PageSession {
     private static @Nullable String textIn(RoutingContext exchange, String name) {
         Buffer sent = exchange.body().buffer();
         try {
-            // a number or a list is JSON, too
+            // valid JSON may also be a number or an array
             return sent != null
                             && Json.decodeValue(sent) instanceof JsonObject body
                             && body.getValue(name) instanceof String text
@@ -137,7 +140,7 @@ class PageSession {
     private void tell(RoutingContext exchange) {
         Caller caller = exchange.get(LoginMechanism.CALLER);
         if (caller == null && logins.isOn()) {
-            refuse(exchange, 401, "nobody is logged in");
+            refuse(exchange, 401, "Not logged in");
             return;
         }
         answer(exchange, 200, described(caller == null ? Caller.ANYBODY : caller));
@@ -158,7 +161,7 @@ class PageSession {
         answer(exchange, 200, new JsonObject());
     }
 
-    /// Whoever comes back from there is logged in.
+    /// The provider redirects back to this route after a successful login.
     private void toProvider(RoutingContext exchange) {
         if (exchange.get(LoginMechanism.CALLER) != null || !logins.hasProvider()) {
             exchange.response()
@@ -168,7 +171,7 @@ class PageSession {
             return;
         }
         HttpAuthenticator authenticator = exchange.get(HttpAuthenticator.class.getName());
-        Objects.requireNonNull(authenticator, "Quarkus' login stands before this")
+        Objects.requireNonNull(authenticator, "Quarkus authentication runs before this handler")
                 .sendChallenge(exchange)
                 .subscribe()
                 .with(

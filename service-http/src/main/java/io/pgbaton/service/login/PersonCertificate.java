@@ -11,15 +11,15 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/// A person's certificate, as TLS showed it: his role and clusters stand in it.
+/// Authenticates a user by a TLS client certificate, which contains the user's role and clusters.
 final class PersonCertificate {
 
     private static final int HEXADECIMAL = 16;
 
     private PersonCertificate() {}
 
-    /// [LoginResult.None] for that of a node or a service, which has nothing to ask here. TLS has checked it,
-    /// maybe long ago: whether it counts now is asked again.
+    /// Returns [LoginResult.None] for a node or service certificate, which grants no API access. The certificate is
+    /// validated again, because the TLS handshake may have happened long ago.
     static LoginResult read(X509Certificate certificate, Credentials own, Instant now) {
         if (!(Identity.of(certificate).orElse(null) instanceof Identity.Person person)) {
             return new LoginResult.None();
@@ -29,10 +29,10 @@ final class PersonCertificate {
                 .problem(certificate, now, Duration.ZERO)
                 .or(() -> person.fleet().equals(own.identity().fleet()) && role.isPresent()
                         ? Optional.empty()
-                        : Optional.of("it is for " + person.uri()));
+                        : Optional.of("it was issued for " + person.uri()));
         if (problem.isPresent() || role.isEmpty()) {
-            return new LoginResult.Rejected("the certificate of " + person.name() + " counts for nothing: "
-                    + problem.orElse("it names no role"));
+            return new LoginResult.Rejected("The certificate of " + person.name() + " is not valid: "
+                    + problem.orElse("it has no valid role"));
         }
         return new LoginResult.Accepted(new Caller(
                 person.name(),

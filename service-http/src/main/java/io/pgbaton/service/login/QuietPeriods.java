@@ -5,11 +5,11 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.OptionalInt;
 
-/// Keeps who repeats himself from filling what is told: of each one thing in `length`, and of all together a few. The
-/// oldest are forgotten.
+/// Rate-limits repeated audit events: one per key and interval, and a fixed number per interval in total. The
+/// oldest keys are evicted.
 final class QuietPeriods {
 
-    /// Who has a network of his own comes from another address each time.
+    /// Limits an attacker who uses a different source address for each request.
     static final int MOST_TOLD = 20;
 
     private static final int MOST = 1_000;
@@ -26,8 +26,8 @@ final class QuietPeriods {
         this.length = length.toNanos();
     }
 
-    /// Whether to tell it now, and then how many were not told since the last time. `nanos` is of a clock that
-    /// only goes forward.
+    /// Returns the number of events suppressed since the last admitted one, or empty if this event is suppressed
+    /// too. `nanos` is a monotonic timestamp.
     synchronized OptionalInt admit(String who, long nanos) {
         Period before = periods.get(who);
         if (before != null && nanos - before.since() < length) {

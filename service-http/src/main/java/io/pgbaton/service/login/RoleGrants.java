@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/// What a provider's groups and roles may do here, as `pgbaton.security.roles` says: `operator:orders-*`,
-/// several with spaces between them; without clusters it is all.
+/// Maps OIDC groups and roles to grants, as configured in `pgbaton.security.roles`. A value is a space-separated
+/// list such as `operator:orders-*`. A role without clusters applies to all clusters.
 record RoleGrants(Map<String, List<Grant>> grants) {
 
-    /// Throws [IllegalArgumentException] with a line that names the setting.
+    /// Throws [IllegalArgumentException] with a message that names the invalid setting.
     static RoleGrants parse(Map<String, String> settings) {
         return new RoleGrants(settings.entrySet().stream()
                 .collect(Collectors.toUnmodifiableMap(
@@ -26,7 +26,7 @@ record RoleGrants(Map<String, List<Grant>> grants) {
                         AccessRole.named(words[0])
                                 .orElseThrow(() -> new IllegalArgumentException("pgbaton.security.roles." + name
                                         + " is \""
-                                        + written + "\": write viewer, operator or admin, and which clusters, such as"
+                                        + written + "\": expected viewer, operator or admin, optionally followed by clusters, such as"
                                         + " operator:orders-*")),
                         words.length == 1 ? "*" : words[1]))
                 .toList();

@@ -29,12 +29,12 @@ import org.jose4j.lang.HashUtil;
 import org.jose4j.lang.JoseException;
 import org.jspecify.annotations.Nullable;
 
-/// Reads the tokens that `pgbaton token` makes: JWT (RFC 7519), signed with ES256, with the certificate of
-/// their key in the header `x5c`. Nothing has to be shared with whoever issues them but the fleet's
-/// authorities.
+/// Verifies the tokens that `pgbaton token` creates. A token is a JWT (RFC 7519) signed with ES256, with the
+/// signing certificate in the `x5c` header. The verifier needs only the fleet's CA certificates, not a shared
+/// secret.
 final class TokenReader {
 
-    /// Who may issue tokens: `pgbaton://prod/server/tokens`.
+    /// The name of the only identity that may issue tokens, as in `pgbaton://prod/server/tokens`.
     private static final String ISSUER = "tokens";
 
     private static final Duration CLOCKS_APART = Duration.ofSeconds(30);
@@ -45,8 +45,8 @@ final class TokenReader {
 
     private final LiveCredentials own;
     private final InstantSource clock;
-    /// Digests of tokens whose signature was found right. That takes milliseconds of an event loop, and gives
-    /// the same each time, since the key stands in the token. All that can change is looked at in each request.
+    /// Digests of tokens with a valid signature. Verification blocks an event loop for milliseconds, and its result
+    /// cannot change because the key is part of the token. Expiry and revocation are checked on every request.
     private final Set<String> wellSigned = ConcurrentHashMap.newKeySet();
 
     TokenReader(LiveCredentials own, InstantSource clock) {
@@ -54,7 +54,7 @@ final class TokenReader {
         this.clock = clock;
     }
 
-    /// [LoginResult.None] for what has no certificate of a fleet in it: a provider's token, perhaps.
+    /// Returns [LoginResult.None] if the token contains no pgbaton certificate; it may be an OIDC token.
     LoginResult read(String token) {
         JsonWebSignature signed = new JsonWebSignature();
         signed.setAlgorithmConstraints(ONLY_ES256);
@@ -70,7 +70,7 @@ final class TokenReader {
         }
         Credentials now = own.current();
         return problemOf(chain.getFirst(), now)
-                .<LoginResult>map(why -> new LoginResult.Rejected("this token counts for nothing: " + why))
+                .<LoginResult>map(why -> new LoginResult.Rejected("The token is not valid: " + why))
                 .orElseGet(() -> verified(token, signed, chain.getFirst(), now));
     }
 
@@ -78,8 +78,8 @@ final class TokenReader {
         Identity expected = new Identity.Server(now.identity().fleet(), ISSUER);
         return Identity.of(issuer).filter(expected::equals).isEmpty()
                 ? Optional.of(
-                        "who signed it issues no tokens for " + now.identity().fleet())
-                : now.trusted().problem(issuer, clock.instant(), Duration.ZERO).map(why -> "of its issuer, " + why);
+                        "its signer may not issue tokens for " + now.identity().fleet())
+                : now.trusted().problem(issuer, clock.instant(), Duration.ZERO).map(why -> "its signing certificate was rejected because " + why);
     }
 
     private LoginResult verified(String token, JsonWebSignature signed, X509Certificate issuer, Credentials now) {
@@ -87,9 +87,9 @@ final class TokenReader {
             signed.setKey(issuer.getPublicKey());
             return isWellSigned(token, signed)
                     ? claimed(JwtClaims.parse(signed.getUnverifiedPayload()), now)
-                    : new LoginResult.Rejected("this token counts for nothing: somebody changed it");
+                    : new LoginResult.Rejected("The token is not valid: its signature does not match its contents");
         } catch (JoseException | InvalidJwtException | MalformedClaimException | IllegalArgumentException e) {
-            return new LoginResult.Rejected("this token cannot be read: `pgbaton token create` makes a new one");
+            return new LoginResult.Rejected("The token is malformed. Run `pgbaton token create` to create a new one");
         }
     }
 
@@ -117,22 +117,22 @@ final class TokenReader {
         if (!now.identity().fleet().equals(claims.getIssuer())
                 || !Identity.NAME.matcher(name).matches()
                 || role.isEmpty()) {
-            return new LoginResult.Rejected("this token says not who you are here, or as what");
+            return new LoginResult.Rejected("The token has no valid user name or role for this fleet");
         }
         Instant end = instant(claims.getExpirationTime());
         if (!clock.instant().isBefore(end.plus(CLOCKS_APART))) {
             return new LoginResult.Rejected(
-                    "this token of " + name + " ended at " + end + ": `pgbaton token create` makes a new one");
+                    "The token of " + name + " expired at " + end + ". Run `pgbaton token create` to create a new one");
         }
         BigInteger serial = new BigInteger(id, HEXADECIMAL);
         if (now.trusted().revocations().stream().anyMatch(list -> list.getRevokedCertificate(serial) != null)) {
-            return new LoginResult.Rejected("this token of " + name + " is revoked");
+            return new LoginResult.Rejected("The token of " + name + " is revoked");
         }
         Grant grant = new Grant(role.get(), Objects.requireNonNullElse(claims.getStringClaimValue("clusters"), ""));
         return new LoginResult.Accepted(new Caller(name, List.of(grant), "token " + id, end));
     }
 
-    /// One without an end ended long ago.
+    /// A token without an expiry time is treated as expired.
     private static Instant instant(@Nullable NumericDate date) {
         return date == null ? Instant.EPOCH : Instant.ofEpochSecond(date.getValue());
     }

@@ -1,4 +1,4 @@
-/// Who calls a service over HTTP, how he proves it, and what is told of what he asked.
+/// Authentication of HTTP callers, web UI sessions, login links and the auditing of access.
 @NullMarked
 package io.pgbaton.service.login;
 

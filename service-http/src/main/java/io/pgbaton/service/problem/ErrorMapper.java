@@ -7,7 +7,7 @@ import jakarta.ws.rs.ext.Provider;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// What nobody expected is answered as everything else: a problem with one line. The log has the details.
+/// Converts an unexpected exception to a one-line problem response and logs the details.
 @Provider
 public class ErrorMapper implements ExceptionMapper<RuntimeException> {
 
@@ -18,8 +18,8 @@ public class ErrorMapper implements ExceptionMapper<RuntimeException> {
         if (problem instanceof WebApplicationException known) {
             return known.getResponse();
         }
-        LOG.error("a request over HTTP failed", problem);
-        return Problem.of(500, "this service failed to answer: its log says why")
+        LOG.error("Failed to handle an HTTP request", problem);
+        return Problem.of(500, "Internal server error. See the service log for details")
                 .response();
     }
 }

@@ -6,13 +6,13 @@ import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerResponse;
 import jakarta.ws.rs.core.Response;
 
-/// Every error answer (RFC 9457): `title` names the status, `detail` is a line for a person that says what was
-/// wrong and what would be right. `error` is the same line, for programs of before.
+/// The body of every error response (RFC 9457). `title` names the status. `detail` explains what was wrong and how
+/// to correct it. `error` repeats `detail` for older clients.
 public record Problem(String type, String title, int status, String detail, String error) {
 
     public static final String MEDIA_TYPE = "application/problem+json";
 
-    /// The status alone says what kind it is.
+    /// Indicates that the status code alone identifies the problem.
     private static final String PLAIN = "about:blank";
 
     private static final int MISDIRECTED = 421;
@@ -36,7 +36,7 @@ public record Problem(String type, String title, int status, String detail, Stri
                 .build();
     }
 
-    /// For what is answered before there is any resource.
+    /// Sends this problem from a Vert.x handler, outside of any REST resource.
     public void end(HttpServerResponse response) {
         response.setStatusCode(status)
                 .putHeader(HttpHeaders.CONTENT_TYPE, MEDIA_TYPE)

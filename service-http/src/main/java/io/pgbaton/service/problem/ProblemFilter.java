@@ -8,8 +8,8 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.ext.Provider;
 import org.jspecify.annotations.Nullable;
 
-/// Has every error that a resource answers be a [Problem], also one that it told as `{"error":"…"}`, and one of
-/// the framework's that says nothing. Pages stay as they are.
+/// Converts every error response of a resource to a [Problem], including `{"error":"…"}` bodies and the framework's
+/// empty responses. HTML pages are not changed.
 @Provider
 public class ProblemFilter implements ContainerResponseFilter {
 
@@ -43,14 +43,14 @@ public class ProblemFilter implements ContainerResponseFilter {
 
     static String sentence(int status, String method, String path) {
         return switch (status) {
-            case 400 -> "this request cannot be read";
-            case 404 -> "there is nothing at " + path;
-            case 405 -> "no " + method + " at " + path + ": the header Allow says what there is";
-            case 406 -> path + " is not made in what Accept asks for: application/json is";
-            case 413 -> "the body is too large";
-            case 414 -> "the address is too long";
-            case 415 -> "only JSON is taken: say Content-Type: application/json";
-            case 431 -> "the headers are too long";
+            case 400 -> "The request is malformed";
+            case 404 -> "No resource at " + path;
+            case 405 -> "Method " + method + " is not allowed for " + path + ". See the Allow header for the supported methods";
+            case 406 -> path + " is not available in the format that the Accept header requests. Use application/json";
+            case 413 -> "The request body is too large";
+            case 414 -> "The request URI is too long";
+            case 415 -> "Only JSON is accepted. Set Content-Type: application/json";
+            case 431 -> "The request headers are too large";
             default -> status + " " + Problem.of(status, "").title();
         };
     }

@@ -5,8 +5,8 @@ import io.vertx.ext.web.RoutingContext;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Observes;
 
-/// Problems of requests that reach no resource: an address that nobody knows or that cannot be read, a body
-/// that is too large. What fails inside is Quarkus's to log and answer.
+/// Sends problem responses for requests that reach no resource, such as an unknown or malformed path or an
+/// oversized body. Quarkus logs and handles server errors.
 @ApplicationScoped
 class RouterProblems {
 

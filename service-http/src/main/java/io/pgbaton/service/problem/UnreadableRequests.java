@@ -20,17 +20,17 @@ import jakarta.enterprise.context.ApplicationScoped;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Problems of requests that are no HTTP, or too long to be read. Vert.x answers them with a status alone, and Quarkus
-/// does not hand out the server that could be told otherwise: a tracer is the one thing that sees such a request
-/// before it is answered.
+/// Sends problem responses for requests that are not valid HTTP or are too long to parse. Vert.x responds to them
+/// with only a status, and Quarkus does not expose the server on which a handler could be set. A tracer is the only
+/// hook that sees such a request before the response.
 @ApplicationScoped
 class UnreadableRequests implements VertxOptionsCustomizer {
 
-    /// Who is still sending when his connection is closed does not get to read the answer.
+    /// A client that is still sending when the connection closes cannot read the response.
     private static final long LINGER_MILLIS = 2_000;
 
     @Override
-    @SuppressWarnings("deprecation") // its successor is a builder, which Quarkus keeps to itself
+    @SuppressWarnings("deprecation") // the replacement is a builder that Quarkus does not expose
     public void accept(VertxOptions options) {
         options.setTracingOptions(new TracingOptions().setFactory(_ -> new Watch()));
     }
@@ -55,7 +55,7 @@ class UnreadableRequests implements VertxOptionsCustomizer {
         }
     }
 
-    /// Where one request ends and the next begins is not known any more, so the connection ends.
+    /// Closes the connection, because the start of the next request can no longer be found.
     private static void refuse(HttpServerRequest request, Vertx vertx) {
         int status = switch (request.decoderResult().cause()) {
             case TooLongHttpLineException _ -> 414;
@@ -69,7 +69,7 @@ class UnreadableRequests implements VertxOptionsCustomizer {
                 .putHeader(HttpHeaders.CONTENT_LENGTH, Integer.toString(problem.length()))
                 .putHeader(HttpHeaders.CONNECTION, HttpHeaders.CLOSE)
                 .write(problem);
-        // not `end`: Vert.x would close at once
+        // `end` would make Vert.x close the connection immediately
         vertx.setTimer(LINGER_MILLIS, _ -> request.connection().close());
     }
 }

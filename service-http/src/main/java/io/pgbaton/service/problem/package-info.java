@@ -1,4 +1,4 @@
-/// What the services answer when something is wrong.
+/// HTTP error responses in the problem details format (RFC 9457).
 @NullMarked
 package io.pgbaton.service.problem;
 

@@ -35,8 +35,8 @@ class AccessTableTest {
         return letter(AccessTable.decide(caller, new AccessRequest(method, path, null)));
     }
 
-    /// For each route: who has not logged in, then viewer, operator and admin of `orders-*`, then the same
-    /// three of all.
+    /// The expected letters are for an unauthenticated caller, then viewer, operator and admin of `orders-*`, then
+    /// the same three roles for all clusters.
     @ParameterizedTest
     @CsvSource({
         "GET, /q/health/ready, AAAAAAA",
@@ -85,7 +85,7 @@ class AccessTableTest {
         "PUT, /api/v1/clusters/orders-eu, LHHHHHH",
         "GET, /nothing, LHHHHHH",
     })
-    void eachRouteTakesItsRole(String method, String path, String expected) {
+    void enforcesRoleOfEachRoute(String method, String path, String expected) {
         StringBuilder letters = new StringBuilder(decide(Optional.empty(), method, path));
         for (String clusters : List.of("orders-*", "*")) {
             Arrays.stream(AccessRole.values())
@@ -106,7 +106,7 @@ class AccessTableTest {
                 "//api/v1/clusters",
                 "/q/health/../../metrics"
             })
-    void whatIsWrittenOddlyIsNoRoute(String path) {
+    void treatsMalformedPathsAsUnknownRoutes(String path) {
         assertThat(decide(Optional.of(Caller.ANYBODY), "GET", path)).isEqualTo("H");
         assertThat(decide(Optional.empty(), "GET", path)).isEqualTo("L");
     }
@@ -119,7 +119,7 @@ class AccessTableTest {
     }
 
     @Test
-    void whatCanBeTakenBackIsAnOperatorsAndTheRestAnAdmins() {
+    void requiresOperatorForReversibleActionsAndAdminForOthers() {
         List<Request.Wish> operators = List.of(
                 new Request.Switchover(SECOND),
                 new Request.CancelSwitchover(),
@@ -162,7 +162,7 @@ class AccessTableTest {
         "team=pay, H",
         "owner=payments, H"
     })
-    void aGrantNamesClustersByTheirLabels(String clusters, String letter) {
+    void matchesGrantsByClusterLabels(String clusters, String letter) {
         Caller caller = alice(AccessRole.ADMIN, clusters)
                 .with(cluster -> cluster.name().equals("orders") ? Map.of("team", "payments", "tier", "1") : Map.of());
 
@@ -172,9 +172,9 @@ class AccessTableTest {
         assertThat(decide(Optional.of(caller), "GET", "/api/v1/audit")).isEqualTo("R");
     }
 
-    /// Otherwise he would choose who else may order his cluster about.
+    /// Otherwise the admin of one cluster could choose who else controls it.
     @Test
-    void labelsAreSetByAnAdministratorOfAllClusters() {
+    void requiresAdminOfAllClustersToSetLabels() {
         Request.Wish label = new Request.LabelCluster(Map.of("team", "payments"), List.of());
         AccessRequest request = new AccessRequest(
                 "POST",
@@ -190,7 +190,7 @@ class AccessTableTest {
     }
 
     @Test
-    void aCleanupIsAnAdminsOfTheClusterThatTheBodyNames() {
+    void requiresAdminOfClusterInBodyForCleanup() {
         Caller caller = new Caller(
                 "alice",
                 List.of(new Grant(AccessRole.ADMIN, "orders"), new Grant(AccessRole.OPERATOR, "billing")),
@@ -208,7 +208,7 @@ class AccessTableTest {
     }
 
     @Test
-    void whoMaySubscribeOthersIsAnAdminAndAnOperatorMayTry() {
+    void requiresAdminToChangeSubscriptionsAndOperatorForDryRun() {
         for (boolean dryRun : new boolean[] {true, false}) {
             AccessRequest.Body body = new AccessRequest.Body(ClusterId.FLEET, null, dryRun);
             AccessRequest wanted = new AccessRequest("PUT", "/api/v1/subscriptions/orders-team", body);
@@ -222,16 +222,16 @@ class AccessTableTest {
     }
 
     @Test
-    void aRefusalSaysWhoOneIsAndWhatItTakes() {
+    void denialNamesCallerAndRequiredRole() {
         assertThat(AccessTable.decide(
                         Optional.of(alice(AccessRole.VIEWER, "orders-*,billing")),
                         new AccessRequest("POST", "/api/v1/clusters/billing/requests", null)))
                 .isEqualTo(new AccessVerdict.Refused(
-                        "alice is viewer of orders-*,billing: this takes the role operator for billing"));
+                        "alice is viewer of orders-*,billing: this request requires the operator role for billing"));
     }
 
     @Test
-    void whatOneSaysOfOneselfStandsBesideTheName() {
+    void appendsRemarkToName() {
         Caller alice = alice(AccessRole.VIEWER, "*");
         assertThat(alice.signed("new disks")).isEqualTo("alice (new disks)");
         assertThat(alice.signed("alice")).isEqualTo("alice");

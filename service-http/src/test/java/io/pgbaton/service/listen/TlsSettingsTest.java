@@ -15,7 +15,7 @@ class TlsSettingsTest {
 
     private static final String PLAIN = "quarkus.http.insecure-requests";
 
-    /// As Quarkus has them: its defaults below everything, and those of this module.
+    /// Builds the configuration as Quarkus does: its defaults rank lowest, followed by this module's.
     private static SmallRyeConfig config(Map<String, String> file) {
         Map<String, String> all = new HashMap<>(file);
         all.putIfAbsent("quarkus.http.host", "127.0.0.1");
@@ -38,7 +38,7 @@ class TlsSettingsTest {
         "on, 127.0.0.1, /pki, disabled",
         "off, 0.0.0.0, /pki, ''",
     })
-    void withCredentialsItSpeaksTlsToOthersAndNothingElse(
+    void servesOnlyHttpsWhenTlsIsEnabled(
             String https, String host, String credentials, String expected) {
         SmallRyeConfig config = config(Map.of(
                 "pgbaton.security.https",
@@ -56,13 +56,13 @@ class TlsSettingsTest {
     }
 
     @Test
-    void whatSomebodyHasSetStays() {
+    void keepsExplicitSetting() {
         SmallRyeConfig config = config(Map.of("pgbaton.security.https", "on", PLAIN, "redirect"));
         assertThat(config.getValue(PLAIN, String.class)).isEqualTo("redirect");
     }
 
     @Test
-    void aProviderIsThereWhenItsAddressIs() {
+    void enablesOidcWhenProviderUrlIsSet() {
         String enabled = "quarkus.oidc.tenant-enabled";
         assertThat(config(Map.of()).getValue(enabled, Boolean.class)).isFalse();
         assertThat(config(Map.of("quarkus.oidc.auth-server-url", "https://id.example.com"))
@@ -71,14 +71,14 @@ class TlsSettingsTest {
     }
 
     @Test
-    void whoeverIsReachedByOthersNeedsTlsAndLogin() {
+    void requiresTlsAndAuthenticationOnNonLoopbackAddress() {
         assertThat(new Exposure("127.0.0.1", false, false).problem()).isEmpty();
         assertThat(new Exposure("::1", false, false).problem()).isEmpty();
         assertThat(new Exposure("0.0.0.0", true, true).problem()).isEmpty();
         assertThat(new Exposure("0.0.0.0", true, false).problem())
                 .hasValueSatisfying(
-                        line -> assertThat(line).startsWith("this service listens on 0.0.0.0 without login:"));
+                        line -> assertThat(line).startsWith("This service listens on 0.0.0.0 without authentication."));
         assertThat(new Exposure("10.0.0.7", false, false).problem())
-                .hasValueSatisfying(line -> assertThat(line).contains("without TLS and login", "pgbaton.security"));
+                .hasValueSatisfying(line -> assertThat(line).contains("without TLS and authentication", "pgbaton.security"));
     }
 }

@@ -49,9 +49,9 @@ class CallerLoginTest {
         }
     }
 
-    /// Who comes where nobody has to log in has none, and may do everything.
+    /// A blank name must not be mistaken for the anonymous caller, which has all permissions.
     @Test
-    void whoHasNoNameAtHisProviderMayDoWhatHisRoleMay() {
+    void limitsUnnamedOidcUserToMappedRole() {
         CallerLogin logins = new CallerLogin(
                 new Settings(Map.of("on-call", "operator:orders")),
                 ServiceCredentials.none(),

@@ -16,7 +16,7 @@ import org.jose4j.jwt.JwtClaims;
 import org.jose4j.jwt.NumericDate;
 import org.jose4j.lang.JoseException;
 
-/// Tokens as `pgbaton token create` makes them, and as it does not.
+/// Builds valid tokens, as `pgbaton token create` does, and invalid ones.
 record MadeToken(KeyPair key, X509Certificate certificate, Map<String, Object> claims) {
 
     static MadeToken by(Authority authority, String fleet) {
@@ -48,7 +48,7 @@ record MadeToken(KeyPair key, X509Certificate certificate, Map<String, Object> c
         return with("exp", Instant.now().minusSeconds(60).getEpochSecond());
     }
 
-    /// The compact form, three parts with dots between them.
+    /// Returns the compact serialization.
     String written() {
         JwtClaims all = new JwtClaims();
         claims.forEach(all::setClaim);
@@ -61,7 +61,7 @@ record MadeToken(KeyPair key, X509Certificate certificate, Map<String, Object> c
         try {
             return signed.getCompactSerialization();
         } catch (JoseException e) {
-            throw new IllegalStateException("an elliptic key signs", e);
+            throw new IllegalStateException("Failed to sign the token", e);
         }
     }
 }

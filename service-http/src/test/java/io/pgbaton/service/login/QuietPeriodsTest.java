@@ -12,7 +12,7 @@ class QuietPeriodsTest {
     private final QuietPeriods periods = new QuietPeriods(Duration.ofSeconds(10));
 
     @Test
-    void whoRepeatsHimselfIsToldOnceWithHowOften() {
+    void admitsOneEventPerKeyAndCountsSuppressed() {
         assertThat(periods.admit("10.0.0.1", 0)).hasValue(0);
         assertThat(periods.admit("10.0.0.1", 1)).isEmpty();
         assertThat(periods.admit("10.0.0.2", 1)).hasValue(0);
@@ -20,7 +20,7 @@ class QuietPeriodsTest {
     }
 
     @Test
-    void whoComesFromAThousandAddressesFillsNothingEither() {
+    void limitsTotalAcrossManyAddresses() {
         long told = 0;
         for (int each = 0; each < 1_000; each++) {
             told += periods.admit("2001:db8::" + each, each).isPresent() ? 1 : 0;

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class RoleGrantsTest {
 
     @Test
-    void aProvidersGroupsAreWorthWhatTheSettingsSay() {
+    void mapsOidcGroupsToConfiguredGrants() {
         RoleGrants grants = RoleGrants.parse(Map.of("dba", "operator:orders-* viewer", "root", "admin:*"));
 
         assertThat(grants.of(List.of("dba", "cooks")))
@@ -23,13 +23,13 @@ class RoleGrantsTest {
     }
 
     @Test
-    void aWrongSettingIsNamed() {
+    void namesInvalidSetting() {
         assertThatThrownBy(() -> RoleGrants.parse(Map.of("dba", "boss:*")))
-                .hasMessageStartingWith("pgbaton.security.roles.dba is \"boss:*\": write viewer");
+                .hasMessageStartingWith("pgbaton.security.roles.dba is \"boss:*\": expected viewer");
     }
 
     @Test
-    void whoRepeatsHimselfIsToldOnceAPeriodWithHowOften() {
+    void rateLimiterAdmitsOneEventPerInterval() {
         QuietPeriods periods = new QuietPeriods(Duration.ofNanos(10));
 
         assertThat(periods.admit("a", 0)).isEqualTo(OptionalInt.of(0));

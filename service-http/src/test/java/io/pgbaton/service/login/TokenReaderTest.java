@@ -68,7 +68,7 @@ class TokenReaderTest {
     }
 
     @Test
-    void whoHasOneIsWhoItSaysAndMayWhatItSays() {
+    void acceptsValidTokenWithItsNameAndGrants() {
         assertThat(read(MadeToken.by(authority, "prod").written()))
                 .isInstanceOfSatisfying(LoginResult.Accepted.class, accepted -> {
                     assertThat(accepted.caller().name()).isEqualTo("alice");
@@ -78,8 +78,8 @@ class TokenReaderTest {
     }
 
     @Test
-    void oneThatHasEndedOrNeverEndsCountsForNothing() {
-        assertRejected(MadeToken.by(authority, "prod").ended().written(), "ended at");
+    void rejectsExpiredTokenAndTokenWithoutExpiry() {
+        assertRejected(MadeToken.by(authority, "prod").ended().written(), "expired at");
         assertRejected(
                 MadeToken.signedAs(authority, new Identity.Server("prod", "tokens"))
                         .with("iss", "prod")
@@ -88,18 +88,18 @@ class TokenReaderTest {
                         .with("clusters", "*")
                         .with("jti", "1")
                         .written(),
-                "ended at 1970");
+                "expired at 1970");
     }
 
     @Test
-    void oneThatIsRevokedCountsForNothing() {
+    void rejectsRevokedToken() {
         String token = MadeToken.by(authority, "prod").written();
         authority.revoke(List.of(new BigInteger("1f2e3d", 16)));
         assertRejected(token, "alice is revoked");
     }
 
     @Test
-    void oneThatCountedBeforeIsNoProofOfAnotherAndEndsAllTheSame() {
+    void cachedSignatureBypassesNeitherTamperingNorExpiryChecks() {
         AtomicReference<Instant> now = new AtomicReference<>(CLOCK.instant());
         TokenReader reader = new TokenReader(monitor(), now::get);
         String token = MadeToken.by(authority, "prod").written();
@@ -110,43 +110,43 @@ class TokenReaderTest {
 
         for (int again = 0; again < 2; again++) {
             assertThat(reader.read(parts[0] + "." + bobs[1] + "." + parts[2]))
-                    .isEqualTo(new LoginResult.Rejected("this token counts for nothing: somebody changed it"));
+                    .isEqualTo(new LoginResult.Rejected("The token is not valid: its signature does not match its contents"));
         }
         assertThat(reader.read(token)).isInstanceOf(LoginResult.Accepted.class);
         now.set(now.get().plus(Duration.ofHours(2)));
         assertThat(reader.read(token))
                 .isInstanceOfSatisfying(
                         LoginResult.Rejected.class,
-                        rejected -> assertThat(rejected.why()).contains("of alice ended at"));
+                        rejected -> assertThat(rejected.why()).contains("of alice expired at"));
     }
 
     @Test
-    void soDoAllWhenTheirIssuerIsRevoked() {
+    void rejectsTokenOfRevokedIssuer() {
         MadeToken token = MadeToken.by(authority, "prod");
         authority.revoke(List.of(token.certificate().getSerialNumber()));
-        assertRejected(token.written(), "of its issuer, it is revoked");
+        assertRejected(token.written(), "its signing certificate was rejected because it is revoked");
     }
 
     @Test
-    void whatSomebodyChangedCountsForNothing() {
+    void rejectsTamperedToken() {
         String[] parts = MadeToken.by(authority, "prod").written().split("\\.");
         String more = new String(Base64.getUrlDecoder().decode(parts[1]), StandardCharsets.UTF_8)
                 .replace("operator", "admin");
         parts[1] = Base64.getUrlEncoder().withoutPadding().encodeToString(more.getBytes(StandardCharsets.UTF_8));
-        assertRejected(String.join(".", parts), "somebody changed it");
+        assertRejected(String.join(".", parts), "its signature does not match its contents");
     }
 
     @Test
-    void anotherFleetsCountForNothing() {
+    void rejectsTokensOfAnotherFleet() {
         Authority other = Authority.create(new AuthorityFolder(folder.resolve("other")), "prod", CLOCK);
-        assertRejected(MadeToken.by(other, "prod").written(), "it comes from no authority of this fleet");
+        assertRejected(MadeToken.by(other, "prod").written(), "it was not issued by this fleet's CA");
         Authority test = Authority.create(new AuthorityFolder(folder.resolve("test")), "test", CLOCK);
-        assertRejected(MadeToken.by(test, "test").written(), "issues no tokens for prod");
-        assertRejected(MadeToken.by(authority, "test").written(), "says not who you are here");
+        assertRejected(MadeToken.by(test, "test").written(), "may not issue tokens for prod");
+        assertRejected(MadeToken.by(authority, "test").written(), "no valid user name or role for this fleet");
     }
 
     @Test
-    void noOtherCertificateOfTheFleetIssuesTokens() {
+    void rejectsTokensSignedByOtherFleetCertificates() {
         MadeToken good = MadeToken.by(authority, "prod");
         for (Identity identity : List.of(
                 new Identity.Node("prod", new ClusterId("orders"), new NodeId(1)),
@@ -154,22 +154,22 @@ class TokenReaderTest {
                 new Identity.Person("prod", "carol", "admin", "*"),
                 new Identity.Server("prod", "kafka-1"))) {
             assertRejected(
-                    MadeToken.signedAs(authority, identity).claiming(good).written(), "issues no tokens for prod");
+                    MadeToken.signedAs(authority, identity).claiming(good).written(), "may not issue tokens for prod");
         }
     }
 
     @Test
-    void aProvidersTokenIsLeftToTheProvider() {
+    void ignoresOidcToken() {
         assertThat(read("eyJhbGciOiJSUzI1NiIsImtpZCI6IjEifQ.e30.AAAA")).isInstanceOf(LoginResult.None.class);
         assertThat(read("not a token")).isInstanceOf(LoginResult.None.class);
         assertThat(read("")).isInstanceOf(LoginResult.None.class);
-        // neither may a token choose how it is checked
+        // a token must not choose its own verification algorithm
         assertThat(read("eyJhbGciOiJub25lIn0.e30.")).isInstanceOf(LoginResult.None.class);
     }
 
-    /// Some have a certificate in them, too.
+    /// Some OIDC tokens also contain a certificate.
     @Test
-    void soIsOneWithTheProvidersCertificate() throws Exception {
+    void ignoresOidcTokenWithCertificate() throws Exception {
         KeyPair key = FreshKeys.forTls();
         Authority provider = Authority.create(new AuthorityFolder(folder.resolve("provider")), "company", CLOCK);
         assertThat(read(new MadeToken(key, provider.certificate(), Map.of()).written()))
@@ -177,7 +177,7 @@ class TokenReaderTest {
     }
 
     @Test
-    void aTokenMadeOfACertificateEndsWithIt() {
+    void revokesExchangedTokenWithItsCertificate() {
         X509Certificate alices = certificate(authority, new Identity.Person("prod", "alice", "viewer", "orders-*"));
         String token = new TokenIssuer(authority)
                 .exchange(
@@ -196,7 +196,7 @@ class TokenReaderTest {
     }
 
     @Test
-    void aPersonsCertificateSaysTheSameUntilItIsRevoked() {
+    void acceptsUserCertificateUntilRevoked() {
         X509Certificate alices = certificate(authority, new Identity.Person("prod", "alice", "viewer", "orders-*"));
         assertThat(PersonCertificate.read(alices, monitor().current(), Instant.now()))
                 .isInstanceOfSatisfying(
@@ -210,6 +210,6 @@ class TokenReaderTest {
 
         authority.revoke(List.of(alices.getSerialNumber()));
         assertThat(PersonCertificate.read(alices, monitor().current(), Instant.now()))
-                .isEqualTo(new LoginResult.Rejected("the certificate of alice counts for nothing: it is revoked"));
+                .isEqualTo(new LoginResult.Rejected("The certificate of alice is not valid: it is revoked"));
     }
 }

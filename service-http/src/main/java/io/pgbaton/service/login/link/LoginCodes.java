@@ -7,8 +7,8 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/// Short codes that stand for login tokens in links: each is good once, for ten minutes, and at this instance of the
-/// service alone. Of one token there is one at a time.
+/// Short codes that replace tokens in login links. A code is valid once, for ten minutes, and only on the instance
+/// that issued it. A token has at most one code at a time.
 public final class LoginCodes {
 
     public static final Duration LIFE = Duration.ofMinutes(10);
@@ -26,11 +26,11 @@ public final class LoginCodes {
 
         @Override
         public String toString() {
-            return "Lent[since " + since + "]";
+            return "IssuedCode[since " + since + "]";
         }
     }
 
-    /// `nanos` is of a clock that only goes forward.
+    /// `nanos` is a monotonic timestamp.
     public synchronized String lend(String token, long nanos) {
         codes.values().removeIf(lent -> lent.isOver(nanos) || lent.token().equals(token));
         byte[] bytes = new byte[RANDOM_BYTES];
@@ -40,7 +40,7 @@ public final class LoginCodes {
         return code;
     }
 
-    /// The token; of several who have the same code, one gets it.
+    /// Returns the token for a code. If several callers present the same code, only one succeeds.
     public synchronized Optional<String> take(String code, long nanos) {
         return Optional.ofNullable(codes.remove(code))
                 .filter(lent -> !lent.isOver(nanos))

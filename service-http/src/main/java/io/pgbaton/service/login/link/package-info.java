@@ -1,4 +1,4 @@
-/// Links that log a browser in.
+/// Single-use login links for the web UI.
 @NullMarked
 package io.pgbaton.service.login.link;
 

@@ -15,11 +15,11 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/// Ends what is still being told to whose token or certificate was revoked meanwhile: a stream lasts for an hour.
+/// Closes open connections whose token or certificate has been revoked. An event stream can stay open for an hour.
 @ApplicationScoped
 class RevokedLogins {
 
-    /// What was let pass (150).
+    /// Runs after the access filter (priority 150), so it sees only allowed requests.
     private static final int AFTER_ACCESS = 140;
 
     private static final long LOOK_EVERY_MILLIS = 1_000;
@@ -53,7 +53,8 @@ class RevokedLogins {
         exchange.next();
     }
 
-    /// Whoever logged in by what was read before is asked again who he is; and a beat later who just came in then.
+    /// Authenticates the open requests again when the credentials change. Repeats this on the next check, to cover
+    /// requests that arrived during the change.
     private boolean look(LiveCredentials credentials) {
         Credentials now = credentials.current();
         boolean isNew = !now.equals(seen);

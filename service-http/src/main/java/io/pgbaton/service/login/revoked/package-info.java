@@ -1,4 +1,4 @@
-/// What ends with a login that was revoked.
+/// Closes the connections of revoked logins.
 @NullMarked
 package io.pgbaton.service.login.revoked;
 

@@ -11,7 +11,7 @@ class LoginCodesTest {
     private final LoginCodes codes = new LoginCodes();
 
     @Test
-    void aCodeIsShortAndGoodOnce() {
+    void codeIsShortAndSingleUse() {
         String code = codes.lend("token", 0);
 
         assertThat(code).hasSizeLessThanOrEqualTo(40).matches("[\\w-]{22}").doesNotContain("token");
@@ -20,7 +20,7 @@ class LoginCodesTest {
     }
 
     @Test
-    void itEndsWithItsTimeAndWithTheNextOfTheSameToken() {
+    void codeExpiresAndIsReplacedByNextCodeForSameToken() {
         String late = codes.lend("late", 0);
         assertThat(codes.take(late, LIFE)).isEmpty();
 
