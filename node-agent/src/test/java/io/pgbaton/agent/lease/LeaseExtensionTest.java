@@ -40,42 +40,42 @@ class LeaseExtensionTest {
     }
 
     @Test
-    void aMajorityExtendsTheLeaseOneLengthAtATimeUntilTheGracePeriodExpires() {
+    void majorityExtendsLeaseUntilGracePeriodExpires() {
         LeaseClock clock = begun(voters(Set.of(A, B), Set.of()));
         assertThat(granting(clock, 10_500, 20_000, true, A).until()).isEqualTo(23_000);
         assertThat(granting(clock, 10_500, 60_000, true, A).until()).isEqualTo(43_000);
     }
 
     @Test
-    void aFullRenewalRestartsTheGracePeriod() {
+    void fullRenewalRestartsGracePeriod() {
         LeaseClock clock = granting(begun(voters(Set.of(A, B), Set.of())), 10_500, 30_000, true, A);
         clock = granting(clock, 30_000, 30_000, true, B);
         assertThat(granting(clock, 30_500, 90_000, true, A).until()).isEqualTo(63_000);
     }
 
     @Test
-    void aWitnessVotesButDoesNotRenewInFull() {
+    void witnessVotesButDoesNotRenewInFull() {
         LeaseClock clock = granting(begun(voters(Set.of(A), Set.of(WITNESS))), 10_500, 60_000, true, WITNESS);
         assertThat(clock.until()).isEqualTo(43_000);
         assertThat(clock.peerUntil()).isEqualTo(LeaseClock.NEVER);
     }
 
     @Test
-    void halfOfTheVotersAreNoMajority() {
+    void halfOfVotersIsNotMajority() {
         LeaseClock clock = begun(voters(Set.of(A, B), Set.of(WITNESS)));
         assertThat(granting(clock, 10_500, 20_000, true, A).until()).isEqualTo(13_000);
         assertThat(granting(clock, 10_500, 20_000, true, A, WITNESS).until()).isEqualTo(23_000);
     }
 
     @Test
-    void aGrantWithoutAVoteCountsOnlyTowardsAFullRenewal() {
+    void grantWithoutVoteCountsOnlyTowardFullRenewal() {
         LeaseClock clock = begun(voters(Set.of(A, B), Set.of()));
         assertThat(granting(clock, 10_500, 20_000, false, A).until()).isEqualTo(13_000);
         assertThat(granting(clock, 10_500, 20_000, false, A, B).until()).isEqualTo(23_000);
     }
 
     @Test
-    void aRestartDoesNotProlongTheGracePeriod() {
+    void restartDoesNotProlongGracePeriod() {
         Voters voters = voters(Set.of(A, B), Set.of());
         String file = granting(begun(voters), 10_500, 30_000, true, A)
                 .record("boot", "/data")
@@ -88,7 +88,7 @@ class LeaseExtensionTest {
     }
 
     @Test
-    void aStandalonePrimaryExtendsItsLeaseUntilItAdoptsAStandby() {
+    void standalonePrimaryExtendsLeaseUntilItAdoptsStandby() {
         LeaseClock clock = begun(new Voters(Set.of(), Set.of(), 0, true));
         for (long now = 10_500; now <= 600_000; now += 500) {
             clock = clock.extendedAlone(now, now);

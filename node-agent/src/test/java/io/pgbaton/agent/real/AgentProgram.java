@@ -15,8 +15,8 @@ import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
 import java.util.stream.Stream;
 
-/// The agent's program where every user can read it: the local Maven repository may be root's alone. With the
-/// ahead-of-time cache that it has in production, since tests start hundreds of them.
+/// A copy of the agent that every OS user can read, because the local Maven repository may be accessible only to
+/// root. It uses an ahead-of-time cache, as in production, because the tests start hundreds of agents.
 final class AgentProgram {
 
     private static final List<String> NEEDED = List.of(
@@ -37,7 +37,7 @@ final class AgentProgram {
 
     private AgentProgram() {}
 
-    /// Under its guard, with the scripts of the distribution.
+    /// Returns the command that starts the agent under its guard, using the distribution's scripts.
     static List<String> guarded(Path configuration) {
         Path home = LIB.resolve("home");
         if (!Files.exists(home)) {
@@ -56,7 +56,7 @@ final class AgentProgram {
                 throw new UncheckedIOException(e);
             }
         }
-        // no shell can heed a signal that was ignored when it began, as HUP is below nohup
+        // a shell cannot trap a signal that was ignored at its start, as HUP is under nohup
         return List.of(
                 "env",
                 "--default-signal=HUP",
@@ -73,7 +73,7 @@ final class AgentProgram {
                 configuration.toString());
     }
 
-    /// As lib/agent.sh runs it: a cache is for one set of options.
+    /// Uses the same JVM options as lib/agent.sh, because an AOT cache is valid for only one set of options.
     private static List<String> java(List<String> options, String main, String... arguments) {
         return Stream.of(
                         List.of(
@@ -97,7 +97,7 @@ final class AgentProgram {
                 .toList();
     }
 
-    /// Loads what an agent was seen to load, and ends since it finds no configuration.
+    /// Runs a JVM that loads the agent's recorded classes and then exits because the configuration file is missing.
     private static Path trained() {
         Path cache = LIB.resolve("agent.aot");
         ExternalCommand.Ended ended = ExternalCommand.tryToRun(
@@ -109,7 +109,7 @@ final class AgentProgram {
                         "-f",
                         LIB.resolve("none.conf").toString()));
         if (!Files.exists(cache)) {
-            throw new IllegalStateException("no cache was made: " + ended.output());
+            throw new IllegalStateException("Failed to create the AOT cache: " + ended.output());
         }
         return cache;
     }
@@ -130,7 +130,7 @@ final class AgentProgram {
         return lib;
     }
 
-    /// A cache holds no classes from directories.
+    /// An AOT cache cannot contain classes that are loaded from directories.
     private static void pack(Path source, Path lib) {
         if (source.endsWith("test-classes") || source.toString().contains("local-fleet")) {
             return;

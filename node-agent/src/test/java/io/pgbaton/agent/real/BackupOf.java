@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/// Backups of one server, by the real tool, in a folder beside the server.
+/// Backups of one server, taken with the real backup tool and stored next to the data directory.
 record BackupOf(PostgresServer server, Tool tool, Path folder) {
 
     private static final Duration PATIENCE = Duration.ofSeconds(90);
@@ -24,7 +24,7 @@ record BackupOf(PostgresServer server, Tool tool, Path folder) {
                         .anyMatch(directory -> Files.isExecutable(Path.of(directory, program))));
     }
 
-    /// Of a server that is not started yet: it archives from its first moment on.
+    /// Prepares backups for a server that has not started yet, so that all of its WAL is archived.
     static BackupOf prepare(PostgresServer server, Tool tool, String... barmanSettings) throws IOException {
         Path folder = server.dataDirectory().resolveSibling("backups");
         BackupOf backups = new BackupOf(server, tool, folder);
@@ -44,7 +44,7 @@ record BackupOf(PostgresServer server, Tool tool, Path folder) {
                 : "pgbackrest --config=" + file() + " --stanza=orders archive-push %p";
     }
 
-    /// Lines of agent.conf.
+    /// Returns the lines for agent.conf.
     String[] settings(String name) {
         return tool == Tool.BARMAN
                 ? new String[] {"barman_server = " + name, "barman_config = " + file()}

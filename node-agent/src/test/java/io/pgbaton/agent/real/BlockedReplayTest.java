@@ -29,9 +29,9 @@ class BlockedReplayTest {
 
     private static final int ROWS = 1000;
 
-    /// `max_standby_streaming_delay = -1`: the query may take as long as it likes, and replay waits for it.
+    /// With `max_standby_streaming_delay = -1`, replay waits for a conflicting query indefinitely.
     @Test
-    void aQueryThatHoldsUpReplayIsToldAndEndedByAPromotion(KafkaBroker broker) throws SQLException {
+    void reportsQueryThatBlocksReplayAndTerminatesItOnPromotion(KafkaBroker broker) throws SQLException {
         try (TestCluster cluster = new TestCluster(broker)) {
             TestNode first = cluster.primary(1);
             TestNode second = cluster.standby(2);
@@ -71,10 +71,10 @@ class BlockedReplayTest {
         return PostgresBinaries.find().majorVersion() >= 15;
     }
 
-    /// Neither is a superuser's session one that `pg_signal_backend` reaches.
+    /// Even `pg_signal_backend` would not allow terminating a superuser's session.
     @Test
     @EnabledIf("hasGrantsForParameters")
-    void aSuperusersLockIsFoundAndEndedByAnAgentWhoseRoleMayEndNoSession(KafkaBroker broker) throws SQLException {
+    void terminatesBlockingSuperuserSessionWithoutSignalPrivilege(KafkaBroker broker) throws SQLException {
         try (TestCluster cluster = new TestCluster(broker)) {
             TestNode first = cluster.primary(1);
             first.server.execute("CREATE ROLE baton LOGIN REPLICATION");

@@ -15,9 +15,9 @@ class CascadeTest {
 
     private static final Duration BOUND = Duration.ofMinutes(2);
 
-    /// A standby keeps less than its primary, one that was cloned has nothing from before.
+    /// A standby retains less WAL than its primary, and a cloned standby has none from before the clone.
     @Test
-    void whatTheUpstreamLacksIsStreamedFromThePrimaryFirst(KafkaBroker broker) {
+    void streamsFromPrimaryFirstIfUpstreamLacksWal(KafkaBroker broker) {
         try (TestCluster cluster = new TestCluster(broker)) {
             TestNode first = cluster.primary(1);
             TestNode second = cluster.standby(2);
@@ -34,7 +34,7 @@ class CascadeTest {
             third.killAgent();
             third.server.killAll();
             first.server.execute("INSERT INTO t VALUES (2)");
-            await("the upstream's log to be recycled").atMost(BOUND).until(() -> {
+            await("the upstream's WAL to be recycled").atMost(BOUND).until(() -> {
                 RecloneTest.writeASegment(first);
                 second.server.execute("CHECKPOINT");
                 return !RecloneTest.has(second, needed);

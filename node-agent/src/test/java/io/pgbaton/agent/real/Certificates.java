@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
-/// A server's certificate, signed by itself, and one of somebody else, both beside its data directory.
+/// A self-signed server certificate and an unrelated one, both stored next to the data directory.
 record Certificates(Path own, Path key, Path foreign) {
 
     static Certificates beside(TestNode node) throws IOException {

@@ -27,7 +27,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/// Agents that ask each other by mutual TLS. Kafka and PostgreSQL speak without it here.
+/// Agents that communicate over mutual TLS. Kafka and PostgreSQL do not use TLS in this test.
 @RealKafka
 class CertifiedClusterTest {
 
@@ -55,7 +55,7 @@ class CertifiedClusterTest {
     }
 
     @Test
-    void theyGrantTheLeaseAndHandTheEndOfTheLogOn(KafkaBroker broker) throws Exception {
+    void grantsLeaseAndTransfersWalTailOverMutualTls(KafkaBroker broker) throws Exception {
         try (TestCluster cluster = new TestCluster(broker)) {
             TestNode first = cluster.primary(1, settings(cluster, 1));
             TestNode second = cluster.standby(2, settings(cluster, 2));
@@ -82,7 +82,7 @@ class CertifiedClusterTest {
         }
     }
 
-    /// Within the heap that an agent has.
+    /// The stalled connections must also fit in the agent's heap.
     private static void aCrowdOfUnfinishedHandshakesCostsNoLease(TestCluster cluster, TestNode node)
             throws IOException {
         String boot = cluster.last(1).beat().boot();
@@ -92,7 +92,7 @@ class CertifiedClusterTest {
                 for (int client = 0; client < CROWD; client++) {
                     Socket one = new Socket(InetAddress.getLoopbackAddress(), port);
                     crowd.add(one);
-                    // the beginning of a record of 512 bytes
+                    // the start of a 512-byte TLS record
                     one.getOutputStream().write(new byte[] {22, 3, 1, 2, 0, 1, 0, 1, (byte) 252, 3, 3});
                 }
             }

@@ -29,21 +29,21 @@ class CloneTest {
 
     private static final String SLOWLY = "pg_basebackup_options = '--max-rate=8M'";
 
-    /// The configuration is looked for first, and the copy may not have it yet.
+    /// PostgreSQL looks for its configuration file first, which the partial copy may not contain yet.
     private static final String[] REFUSALS = {"invalid permissions", "postgresql.conf"};
 
-    /// Heartbeats, more than an agent waits before it looks into it, and than a way back takes that fails.
+    /// Enough heartbeats for the agent to diagnose a detached standby and for a rejoin attempt to fail.
     private static final long LONG_APART = 60;
 
     @Test
-    void aKilledAgentsCopyIsNoServerAndIsMadeAnew(KafkaBroker broker) throws Exception {
+    void partialCloneOfKilledAgentCannotStartAndIsRedone(KafkaBroker broker) throws Exception {
         try (TestCluster cluster = new TestCluster(broker)) {
             cluster.primary(1);
             TestNode node = asked(cluster, 2, SLOWLY);
             Path copy = node.server.dataDirectory().resolveSibling("data.pgbaton-clone");
             ProcessHandle first = copying(copy, 5);
 
-            // what stands still outlives its agent for certain
+            // a stopped process is certain to outlive its agent
             Signal.STOP.sendTo(first.pid());
             node.killAgent();
             assertThat(first.isAlive()).isTrue();
@@ -60,7 +60,7 @@ class CloneTest {
     }
 
     @Test
-    void aKilledBaseBackupIsTakenAgain(KafkaBroker broker) throws Exception {
+    void retriesKilledBaseBackup(KafkaBroker broker) throws Exception {
         try (TestCluster cluster = new TestCluster(broker)) {
             cluster.primary(1);
             TestNode node = asked(cluster, 2, SLOWLY);
@@ -76,9 +76,9 @@ class CloneTest {
         }
     }
 
-    /// As where the data directory is a file system of its own: it cannot be renamed.
+    /// Simulates a data directory that is a mount point and cannot be renamed.
     @Test
-    void aDirectoryThatCannotBeRenamedIsFilledFromWithin(KafkaBroker broker) throws Exception {
+    void clonesInPlaceIfDirectoryCannotBeRenamed(KafkaBroker broker) throws Exception {
         try (TestCluster cluster = new TestCluster(broker)) {
             cluster.primary(1);
             TestNode node = cluster.node(2, SLOWLY);
@@ -102,7 +102,7 @@ class CloneTest {
     }
 
     @Test
-    void tablespacesGoWhereTheyAreMappedAlsoAfterACopyThatWasCutShort(KafkaBroker broker) throws Exception {
+    void appliesTablespaceMappingAfterInterruptedClone(KafkaBroker broker) throws Exception {
         try (TestCluster cluster = new TestCluster(broker)) {
             TestNode primary = cluster.primary(1);
             Path there = folder(primary, "space");
@@ -127,7 +127,7 @@ class CloneTest {
     }
 
     @Test
-    void aCopyIsVerifiedAndBringsConfigurationFromOutside(KafkaBroker broker) throws Exception {
+    void verifiesCloneAndCopiesExternalConfigurationFiles(KafkaBroker broker) throws Exception {
         try (TestCluster cluster = new TestCluster(broker)) {
             TestNode primary = cluster.primaryWithRulesOutside(1);
             primary.server.execute("CREATE TABLE t AS SELECT 1 AS n");
@@ -156,9 +156,9 @@ class CloneTest {
         }
     }
 
-    /// As large as the primary, it would leave no room for the next one.
+    /// The copy is as large as the primary and would leave no disk space for the next attempt.
     @Test
-    void aCopyThatCannotBeCompletedIsRemoved(KafkaBroker broker) throws Exception {
+    void removesCloneThatCannotBeCompleted(KafkaBroker broker) throws Exception {
         try (TestCluster cluster = new TestCluster(broker)) {
             TestNode primary = cluster.primaryWithRulesOutside(1);
             Path etc = primary.server.dataDirectory().resolveSibling("etc");
@@ -184,9 +184,10 @@ class CloneTest {
         }
     }
 
-    /// PostgreSQL starts no receiver before it has applied what it has, which takes the delay.
+    /// PostgreSQL starts the WAL receiver only after it has replayed the local WAL, which takes as long as the
+    /// delay.
     @Test
-    void aDelayedStandbyThatIsStartedAgainIsLeftAlone(KafkaBroker broker) throws Exception {
+    void leavesRestartedDelayedStandbyAlone(KafkaBroker broker) throws Exception {
         try (TestCluster cluster = new TestCluster(broker)) {
             TestNode primary = cluster.primary(1);
             primary.server.execute("CREATE TABLE t AS SELECT 1 AS n");
@@ -259,7 +260,7 @@ class CloneTest {
                 cluster.view().primary().orElseThrow()));
     }
 
-    /// The data directory is a link to one whose parent the server's user may not write to.
+    /// Makes the data directory a symlink to a directory whose parent the server's user cannot write to.
     private static Path fixedDirectory(TestNode node) throws IOException {
         Path data = node.server.dataDirectory().resolveSibling("mount").resolve("data");
         Files.createDirectories(data);
@@ -270,13 +271,13 @@ class CloneTest {
         return data;
     }
 
-    /// The base backup into `copy`, once it has copied `megabytes`.
+    /// Returns the base backup process that writes to `copy`, once it has copied `megabytes`.
     private static ProcessHandle copying(Path copy, int megabytes) {
         return copying(copy, copy, megabytes);
     }
 
     private static ProcessHandle copying(Path copy, Path filled, int megabytes) {
-        await("a copy under way")
+        await("a base backup in progress")
                 .atMost(Duration.ofSeconds(60))
                 .pollInterval(Duration.ofMillis(20))
                 .until(() -> Files.isDirectory(filled) && sizeOf(filled) > megabytes * 1_000_000L);
@@ -295,7 +296,7 @@ class CloneTest {
                 : Long.parseLong(ended.output().lines().toList().getLast().split("\\s", 2)[0]);
     }
 
-    /// What PostgreSQL says when somebody starts it there.
+    /// Returns PostgreSQL's output when it is started manually in `directory`.
     private static String startByHand(TestNode node, Path directory)
             throws IOException, InterruptedException, TimeoutException {
         Process started = new ProcessBuilder(node.server
@@ -306,7 +307,7 @@ class CloneTest {
                 .start();
         if (!started.waitFor(30, TimeUnit.SECONDS)) {
             started.destroyForcibly();
-            throw new TimeoutException("a server runs in " + directory);
+            throw new TimeoutException("A server unexpectedly started in " + directory);
         }
         return new String(started.getInputStream().readAllBytes(), java.nio.charset.StandardCharsets.UTF_8);
     }

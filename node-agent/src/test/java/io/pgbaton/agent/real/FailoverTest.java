@@ -24,7 +24,7 @@ class FailoverTest {
     private static final String SLOTS = "use_replication_slots = true";
 
     @Test
-    void aKilledPostmasterIsReleasedReplacedFollowedAndRewound(KafkaBroker broker) {
+    void failsOverAfterPostmasterIsKilledAndRewindsOldPrimary(KafkaBroker broker) {
         try (TestCluster cluster = new TestCluster(broker)) {
             TestNode first = cluster.primary(1, SLOTS);
             TestNode second = cluster.standby(2, SLOTS);
@@ -66,12 +66,12 @@ class FailoverTest {
             second.server.execute("INSERT INTO t VALUES (1001)");
             cluster.await(1, beat -> beat.servesAs(Role.STANDBY));
             assertThat(third.server.query("SELECT pg_is_in_recovery()")).isEqualTo("t");
-            // R3: nobody holds log back for somebody who streams elsewhere
+            // Rule R3: no node retains WAL for a standby that streams from another node.
             awaitSlots(first, "");
             awaitSlots(second, "repmgr_slot_1,repmgr_slot_3");
             assertThat(MetricsText.problems(second.get("/metrics").body())).isEmpty();
             assertThat(second.get("/metrics").body()).contains("pgbaton_agent_replication_slots{");
-            // what a demoted node keeps for nobody
+            // an unused slot, as a demoted node might leave behind
             third.server.execute("SELECT pg_create_physical_replication_slot('left_behind', true)");
             assertThat(cluster.awaitEvent(3, EventKind.SERVER_DEGRADED)
                             .outcome()

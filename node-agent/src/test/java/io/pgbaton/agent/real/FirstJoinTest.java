@@ -14,9 +14,9 @@ import org.junit.jupiter.api.Test;
 @RealKafka
 class FirstJoinTest {
 
-    /// A standby made by hand joins a cluster whose last change of the primary was a failover: it was not there.
+    /// A manually created standby joins a cluster whose last primary change was a failover that it took no part in.
     @Test
-    void aNodeThatJoinsFollowsAndFollowsNoFailover(KafkaBroker broker) {
+    void newNodeReportsStandbyFollowInsteadOfFailoverFollow(KafkaBroker broker) {
         try (TestCluster cluster = new TestCluster(broker)) {
             TestNode primary = cluster.primary(1);
             TestNode newcomer = cluster.node(2);

@@ -14,7 +14,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/// Who owns the state directory can change what the node has promised, and hold its lock.
+/// The owner of the state directory can change the node's promises and hold its lock.
 class ForeignStateTest {
 
     private final OsUser user = OsUser.forServers();
@@ -26,7 +26,7 @@ class ForeignStateTest {
     }
 
     @Test
-    void anAgentDoesNotStartInAnotherUsersStateDirectory() throws IOException {
+    void refusesToStartInStateDirectoryOfAnotherUser() throws IOException {
         Path state = anothersAndOpenToAll();
         assertThat(Files.getOwner(state).getName()).isNotEqualTo(user.name());
         Path file = Files.writeString(folder.resolve("agent.conf"), """
@@ -47,7 +47,7 @@ class ForeignStateTest {
         assertThat(ended.status()).isEqualTo(1);
     }
 
-    /// Only root can make one; others take the system's.
+    /// Only root can create such a directory. Other users use the system's temporary directory.
     private Path anothersAndOpenToAll() throws IOException {
         if (!user.switchTo()) {
             return Path.of("/tmp");

@@ -20,14 +20,14 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// Somebody writes to the bus that the primary is elsewhere.
+/// An attacker writes a view with a false address for the primary to Kafka.
 @RealKafka
 class ForgedAddressTest {
 
     private static final Duration BOUND = Duration.ofSeconds(60);
 
     @Test
-    void itBringsNoPasswordNoSettingAndNoSilence(KafkaBroker broker) throws IOException {
+    void forgedAddressLeaksNoPasswordInjectsNoSettingAndStopsNoHeartbeat(KafkaBroker broker) throws IOException {
         try (TestCluster cluster = new TestCluster(broker);
                 FalseServer server = new FalseServer(FalseServer.CLEAR_TEXT)) {
             cluster.primary(1);
@@ -54,7 +54,7 @@ class ForgedAddressTest {
         }
     }
 
-    /// The same view again, `step` versions later, with another place for the primary.
+    /// Publishes the current view again, `step` versions later, with another address for the primary.
     private static void forge(TestCluster cluster, int step, String conninfo) {
         ClusterView next = cluster.nextView(1, 1, new Phase.Steady()).view();
         List<ClusterView.Member> members = next.members().stream()

@@ -16,24 +16,24 @@ import java.sql.Statement;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/// A primary that serves all who are connected, while a lock on `pg_authid` (a `VACUUM FULL` that waits for somebody's
-/// open transaction) holds up every login and every look at `pg_stat_activity`.
+/// A primary that serves its open sessions while a lock on `pg_authid` blocks every login and every query of
+/// `pg_stat_activity`. A `VACUUM FULL` that waits for an open transaction can cause this.
 @RealKafka
 class HeldLoginsTest {
 
     private static final Duration BOUND = Duration.ofSeconds(30);
 
-    /// Several times the timeouts of these nodes.
+    /// Several times as long as the timeouts of these nodes.
     private static final String LONG = "SELECT pg_sleep(10)";
 
     private static final String AGENTS = " FROM pg_stat_activity WHERE application_name = 'pgbaton-agent'";
 
-    /// Between two writes its last words are the question who waits for standbys.
+    /// Between writes, the probe's last query is the one that looks for sessions waiting for standbys.
     private static final String WRITES =
             "(query LIKE '%pg_logical_emit_message%' OR query LIKE '%wait_event = ''SyncRep''%')";
 
     @Test
-    void aLookThatALockHoldsUpIsNoHungServer(KafkaBroker broker) throws Exception {
+    void blockedStatusQueryDoesNotCountAsHang(KafkaBroker broker) throws Exception {
         try (TestCluster cluster = new TestCluster(broker)) {
             TestNode node = cluster.primary(1, "write_timeout = 2s");
             staysPrimaryWhileLocked(cluster, node, LONG);
@@ -41,10 +41,10 @@ class HeldLoginsTest {
     }
 
     @Test
-    void aPrimaryThatWritesDoesNotHangWhoeverCannotLogIn(KafkaBroker broker) throws Exception {
+    void writablePrimaryIsNotHungWhileLoginsAreBlocked(KafkaBroker broker) throws Exception {
         try (TestCluster cluster = new TestCluster(broker)) {
             TestNode node = cluster.primary(1, "write_timeout = 2s");
-            // who looks at the server has to log in anew, and cannot: only the session that writes is left
+            // the status probe cannot reconnect, so only the write probe's session is left
             staysPrimaryWhileLocked(
                     cluster, node, "SELECT pg_terminate_backend(pid)" + AGENTS + " AND NOT " + WRITES, LONG);
         }
@@ -52,7 +52,7 @@ class HeldLoginsTest {
 
     private static void staysPrimaryWhileLocked(TestCluster cluster, TestNode node, String... meanwhile)
             throws SQLException, IOException {
-        await("the session that writes")
+        await("the write probe's session")
                 .atMost(BOUND)
                 .until(() -> node.server
                         .query("SELECT count(*)" + AGENTS + " AND " + WRITES)

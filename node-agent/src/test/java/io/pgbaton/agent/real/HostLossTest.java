@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 class HostLossTest {
 
     @Test
-    void aStandbyFollowsTwoPromotionsInARowAndIsNeverRewound(KafkaBroker broker) throws InterruptedException {
+    void standbyFollowsTwoConsecutivePromotionsWithoutRewind(KafkaBroker broker) throws InterruptedException {
         try (TestCluster cluster = new TestCluster(broker)) {
             TestNode first = cluster.primary(1);
             TestNode second = cluster.standby(2);
@@ -45,7 +45,7 @@ class HostLossTest {
                     .isEqualTo("t");
             assertThat(third.log()).doesNotContain("rejoin node");
 
-            // the old primary is back, and the next one is lost with its host
+            // the old primary has rejoined, and the host of the new primary fails
             follows(cluster, 1, 2);
             Writer two = Writer.into(second);
             two.awaitMore(200);
@@ -67,7 +67,7 @@ class HostLossTest {
     }
 
     @Test
-    void aServerThatCannotBeRewoundIsClonedAnew(KafkaBroker broker) throws InterruptedException {
+    void reclonesServerThatCannotBeRewound(KafkaBroker broker) throws InterruptedException {
         try (TestCluster cluster = new TestCluster(broker)) {
             TestNode first = cluster.primaryThatCannotBeRewound(1);
             cluster.standby(2);
@@ -93,7 +93,7 @@ class HostLossTest {
     }
 
     @Test
-    void r2WhatARewindDiscardsIsReportedAndKept(KafkaBroker broker) throws InterruptedException {
+    void r2ReportsAndKeepsWalDiscardedByRewind(KafkaBroker broker) throws InterruptedException {
         try (TestCluster cluster = new TestCluster(broker)) {
             TestNode first = cluster.primary(1);
             cluster.standby(2);
@@ -119,7 +119,7 @@ class HostLossTest {
     }
 
     @Test
-    void r2ARewindIsReportedByTheNextAgentIfTheFirstIsKilled(KafkaBroker broker) throws IOException {
+    void r2NextAgentReportsRewindOfKilledAgent(KafkaBroker broker) throws IOException {
         try (TestCluster cluster = new TestCluster(broker)) {
             TestNode first = cluster.primary(1);
             cluster.standby(2);
@@ -159,7 +159,7 @@ class HostLossTest {
     }
 
     @Test
-    void r4ATimelineThatAnotherTermOpenedTooIsClonedAndNeverRewound(KafkaBroker broker) {
+    void r4ClonesInsteadOfRewindingIfAnotherTermOpenedSameTimeline(KafkaBroker broker) {
         try (TestCluster cluster = new TestCluster(broker)) {
             TestNode first = cluster.primary(1);
             TestNode second = cluster.standby(2);
@@ -171,7 +171,7 @@ class HostLossTest {
             second.server.execute("INSERT INTO t VALUES (1)");
             lose(second);
 
-            // the first host is back, knows nothing of that timeline, and opens one of the same number
+            // the first host returns without knowing that timeline, and opens one with the same ID
             first.startAgent();
             cluster.freeze(true, 1);
             cluster.promote(1, null);

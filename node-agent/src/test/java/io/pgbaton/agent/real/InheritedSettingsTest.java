@@ -17,7 +17,8 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// What a restore has left in a server's configuration: every start here is a standby's.
+/// Recovery settings that a restore left in a server's configuration. They matter because the agent always starts
+/// the server as a standby.
 @RealKafka
 class InheritedSettingsTest {
 
@@ -25,13 +26,13 @@ class InheritedSettingsTest {
     private static final String COUNT = "SELECT count(*) FROM t";
 
     @Test
-    void aPrimaryThatIsStartedAgainHasItsLastCommits(KafkaBroker broker) throws IOException {
+    void restartedPrimaryKeepsItsLastCommits(KafkaBroker broker) throws IOException {
         try (TestCluster cluster = new TestCluster(broker)) {
             TestNode first = cluster.primary(1);
             Path archive = foreignArchive(first);
             first.server.execute("CREATE TABLE t AS SELECT generate_series(1, 1000) AS n");
 
-            // while the agent lives it is overruled at once, so that a start by anybody else is right
+            // a running agent overrides the setting immediately, so that a manual start is safe too
             first.server.execute("ALTER SYSTEM SET recovery_target_xid = '700'");
             awaitTold(cluster, "recovery_target_xid");
             assertThat(autoConf(first)).contains("recovery_target_xid = ''");
@@ -58,7 +59,7 @@ class InheritedSettingsTest {
             assertThat(first.server.query("SHOW recovery_target_name")).isEmpty();
             awaitTold(cluster, "recovery_target_time", "restore_command", "hot_standby");
 
-            // a clone gets none of it, and a start by hand is a standby's with everything
+            // a clone inherits none of these settings and has all rows
             TestNode second = cluster.standby(2);
             assertThat(second.server.query("SHOW recovery_target_name")).isEmpty();
             assertThat(second.server.query(COUNT)).isEqualTo("1000");
@@ -79,7 +80,7 @@ class InheritedSettingsTest {
         return Files.readString(node.server.dataDirectory().resolve("postgresql.auto.conf"));
     }
 
-    /// An archive in which somebody has opened timeline 9 out of timeline 1, long before this server's end.
+    /// Creates an archive in which timeline 9 forks from timeline 1, long before the end of this server's WAL.
     private static Path foreignArchive(TestNode node) throws IOException {
         Path archive = Files.createDirectory(node.server.dataDirectory().resolveSibling("archive"));
         Files.writeString(archive.resolve("00000009.history"), "1\t0/1000028\tno recovery target specified\n");

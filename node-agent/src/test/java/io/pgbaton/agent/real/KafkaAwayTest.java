@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class KafkaAwayTest {
 
     @Test
-    void anAgentThatIsStartedAgainWhileKafkaIsAwayKeepsItsPrimaryByItsPeers() throws IOException {
+    void agentRestartedDuringOutageKeepsLeaseThroughPeers() throws IOException {
         Path folder = Folders.temporary("kafka-away");
         try (KafkaBroker broker = KafkaBroker.startIn(folder);
                 TestCluster cluster = new TestCluster(broker)) {
@@ -30,7 +30,7 @@ class KafkaAwayTest {
             first.killAgent();
             first.startAgent();
 
-            // V1, V2: it cannot read its view, and knows its followers all the same
+            // Rules V1 and V2: the agent cannot read its view, but still knows its followers.
             Path lease = first.stateDirectory().resolve("lease");
             String before = Files.readString(lease);
             await().atMost(Duration.ofSeconds(60))
@@ -49,7 +49,7 @@ class KafkaAwayTest {
     }
 
     @Test
-    void heartbeatsComeBackWithKafkaAndNoEventIsLost() {
+    void resumesHeartbeatsAndLosesNoEventAfterOutage() {
         Path folder = Folders.temporary("kafka-away");
         try (KafkaBroker broker = KafkaBroker.startIn(folder);
                 TestCluster cluster = new TestCluster(broker)) {

@@ -23,7 +23,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// A primary writes as long as its lease holds, and not a moment longer.
+/// A primary accepts writes only while its lease is valid.
 @RealKafka
 class LeaseTest {
 
@@ -32,7 +32,7 @@ class LeaseTest {
     private static final String[] SETTINGS = {"lease = 6s", "cluster_secret = 'a secret of one test'"};
 
     @Test
-    void withoutKafkaThePeersCarryTheLeaseAndWithoutBothItEnds() {
+    void peersRenewLeaseWithoutKafkaAndLeaseExpiresWithoutBoth() {
         try (KafkaBroker broker = KafkaBroker.startIn(Folders.temporary("lease-kafka"));
                 TestCluster cluster = new TestCluster(broker)) {
             TestNode first = cluster.primary(1, SETTINGS);
@@ -50,7 +50,7 @@ class LeaseTest {
         }
     }
 
-    /// V1
+    /// Rule V1.
     private static void withoutKafkaThePrimaryWritesOn(KafkaBroker broker, TestNode first) {
         String started = first.server.query("SELECT pg_postmaster_start_time()");
         broker.kill();
@@ -69,7 +69,7 @@ class LeaseTest {
         await().atMost(BOUND).until(() -> first.log().contains("the bus route of the lease of term 1 holds"));
     }
 
-    /// L3
+    /// Rule L3.
     private static void withoutKafkaAndPeersTheServerEndsWithinTheLease(
             KafkaBroker broker, TestNode first, TestNode second) {
         first.server.execute("CREATE TABLE last (at timestamptz)");
@@ -89,7 +89,7 @@ class LeaseTest {
                         .contains("fenced=1"));
     }
 
-    /// F7, S2
+    /// Rules F7 and S2.
     private static void theFenceOutlivesALatePromotion(KafkaBroker broker, TestCluster cluster, TestNode first) {
         broker.start();
         cluster.await(1, beat -> beat.releases(new Term(1)) && beat.servesAs(Role.STANDBY));
@@ -106,7 +106,7 @@ class LeaseTest {
     }
 
     @Test
-    void f10APrimaryThatProvesAliveTakesItsNewTermWithoutAGap(KafkaBroker broker) {
+    void f10LivePrimaryTakesNewTermWithoutInterruption(KafkaBroker broker) {
         try (TestCluster cluster = new TestCluster(broker)) {
             TestNode first = cluster.primary(1);
             cluster.standby(2);
@@ -121,7 +121,7 @@ class LeaseTest {
             assertThat(first.server.query("SELECT pg_is_in_recovery()")).isEqualTo("f");
             assertThat(cluster.promises(next)).isEmpty();
             assertThat(cluster.events(1, EventKind.NODE_FENCED)).isEmpty();
-            // a holder does not claim again
+            // the lease holder does not claim again
             assertThat(cluster.decisions())
                     .noneMatch(decision -> decision instanceof Decision.Claim claim
                             && claim.term().equals(next));
@@ -129,7 +129,7 @@ class LeaseTest {
     }
 
     @Test
-    void aClaimBehindAFreezeIsVoid(KafkaBroker broker) throws IOException {
+    void claimAfterFreezeIsVoid(KafkaBroker broker) throws IOException {
         try (TestCluster cluster = new TestCluster(broker);
                 ServerSocket nobody = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
             TestNode first = cluster.primary(1);
@@ -138,14 +138,15 @@ class LeaseTest {
             first.server.killAll();
             cluster.freeze(true, 1);
 
-            // the promotion waits for the tail of a host that does not answer
+            // the promotion waits for the WAL tail from a host that does not respond
             cluster.change(2, 2, new Phase.Promoting(first.id, Reason.FURTHEST_LSN, null));
             Decision.Tail tail =
                     new Decision.Tail(first.id, "http://127.0.0.1:" + nobody.getLocalPort(), 60_000, false);
             cluster.decide(new Decision.Promote(cluster.id, cluster.version(), new Term(2), second.id, tail));
             Socket asking = nobody.accept();
 
-            // the next election stands in the log, unseen until its transaction ends, and the claim comes behind it
+            // the next election is in the decision log but invisible until its transaction commits; the claim
+            // follows it
             Decision.ViewChanged freezing =
                     cluster.nextView(2, 2, new Phase.Freezing(new Term(3), Reason.PRIMARY_SILENT, true, null));
             Decision.Freeze freeze =
@@ -165,7 +166,7 @@ class LeaseTest {
         }
     }
 
-    /// Those that stand behind the last freeze of the log.
+    /// Counts the claims that follow the last freeze in the decision log.
     private static long claims(TestCluster cluster, long term) {
         List<Decision> log = cluster.decisions();
         int freeze = log.reversed().stream()

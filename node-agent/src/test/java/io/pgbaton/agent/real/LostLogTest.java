@@ -32,7 +32,7 @@ class LostLogTest {
     private static final int PARTITIONS = 4;
 
     @Test
-    void aStandalonePrimaryOffersItsViewWhenTheLogHasExpired() throws ExecutionException, InterruptedException {
+    void standalonePrimaryOffersViewWhenDecisionLogHasExpired() throws ExecutionException, InterruptedException {
         try (KafkaBroker broker = KafkaBroker.startIn(Folders.temporary("lost-log"));
                 TestCluster cluster = new TestCluster(broker);
                 Admin admin = Admin.create(Map.of("bootstrap.servers", broker.bootstrapServers()))) {
@@ -56,7 +56,7 @@ class LostLogTest {
     }
 
     @Test
-    void aNewLogIsDetectedWhenItIsAlreadyLongerThanTheOldOne() {
+    void detectsNewDecisionLogThatIsLongerThanOldOne() {
         Path folder = Folders.temporary("lost-log");
         try (KafkaBroker broker = KafkaBroker.startIn(folder);
                 TestCluster cluster = new TestCluster(broker)) {

@@ -20,16 +20,16 @@ class LostSessionTest {
     private static final Duration BOUND = Duration.ofSeconds(30);
     private static final String AGENTS = " FROM pg_stat_activity WHERE application_name = 'pgbaton-agent'";
 
-    /// Whoever ends the agent's sessions in the middle of a promotion has not ended the server.
+    /// Terminating the agent's sessions during a promotion does not mean that the server has failed.
     @Test
-    void aPromotionOutlivesTheSessionOverWhichItWasAskedFor(KafkaBroker broker) throws Exception {
+    void promotionSurvivesLossOfRequestingSession(KafkaBroker broker) throws Exception {
         try (TestCluster cluster = new TestCluster(broker)) {
             TestNode first = cluster.primary(1);
             TestNode second = cluster.standby(2);
             first.server.killPostmaster();
             cluster.await(1, beat -> beat.releases(new Term(1)));
             cluster.freeze(true, 1);
-            // it replays nothing and does not see that it is to be promoted
+            // while stopped, the startup process replays nothing and does not see the promotion request
             long startup = Long.parseLong(
                     second.server.query("SELECT pid FROM pg_stat_activity WHERE backend_type = 'startup'"));
             Signal.STOP.sendTo(startup);

@@ -14,14 +14,15 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/// PostgreSQL replays nothing more on a standby that has less than its primary, and cannot promote it as it is.
+/// PostgreSQL stops replay on a standby with lower limits than its primary, and cannot promote it until they are
+/// raised.
 @RealKafka
 class LowSettingsTest {
 
     private static final String TOO_LOW = "max_connections is 100 here, and 120 on its primary";
 
     @Test
-    void aStandbyWithLessThanItsPrimaryIsNamedAndPromotedWithAsMuch(KafkaBroker broker) {
+    void reportsStandbyWithLowSettingsAndRaisesThemForPromotion(KafkaBroker broker) {
         try (TestCluster cluster = new TestCluster(broker)) {
             TestNode first = cluster.primary(1);
             TestNode second = cluster.standby(2);

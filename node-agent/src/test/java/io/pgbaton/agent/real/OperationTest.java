@@ -19,10 +19,10 @@ class OperationTest {
     private static final String PASSWORD = "never-to-be-seen";
 
     @Test
-    void dailyWorkDisturbsNoServerAndTellsNoPassword(KafkaBroker broker) {
+    void routineOperationsDisturbNoServerAndLeakNoPassword(KafkaBroker broker) {
         try (TestCluster cluster = new TestCluster(broker)) {
             String withPassword = "conninfo = '@conninfo password=" + PASSWORD + "'";
-            // long enough for an agent to come back within it on a busy machine
+            // long enough for an agent to restart on a busy machine
             TestNode first = cluster.primary(1, withPassword, "lease = 30s");
             TestNode second = cluster.standby(2, withPassword, "lease = 30s");
 

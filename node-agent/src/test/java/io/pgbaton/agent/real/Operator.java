@@ -10,7 +10,7 @@ import java.sql.Statement;
 import java.time.Duration;
 import org.awaitility.Awaitility;
 
-/// A superuser of a test's own, whose sessions nothing is set for that is set for the agent's role.
+/// A separate superuser for tests, which is not affected by settings of the agent's role.
 final class Operator {
 
     private Operator() {}
@@ -28,7 +28,7 @@ final class Operator {
         }
     }
 
-    /// Nobody receives anything from this server any more.
+    /// Rejects replication connections to this server and terminates the open ones.
     static void refuseStandbysOf(TestNode node) throws Exception {
         Path rules = node.server.dataDirectory().resolve("pg_hba.conf");
         Files.write(
@@ -59,7 +59,7 @@ final class Operator {
         return "jdbc:postgresql://127.0.0.1:" + node.server.port() + "/postgres?user=operator";
     }
 
-    /// Ends every session of the agent's role, as a restart of the agent or an impatient colleague does.
+    /// Terminates every session of the agent's role, as an agent restart or an operator might.
     static void endSessionsOf(TestNode node) throws SQLException {
         execute(
                 node,

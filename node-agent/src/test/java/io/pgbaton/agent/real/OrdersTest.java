@@ -19,7 +19,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// What an operator has done to one server, over the bus: each order once, and each answered by an event.
+/// Operator commands for one server, sent through Kafka. Each is executed once and confirmed by an event.
 @RealKafka
 class OrdersTest {
 
@@ -42,7 +42,7 @@ class OrdersTest {
     }
 
     @Test
-    void aStandbyIsRestartedOnceAndThePrimaryNever(KafkaBroker broker) {
+    void restartsStandbyOnceAndNeverPrimary(KafkaBroker broker) {
         try (TestCluster cluster = new TestCluster(broker)) {
             TestNode first = cluster.primary(1);
             TestNode second = cluster.standby(2);
@@ -73,7 +73,7 @@ class OrdersTest {
     }
 
     @Test
-    void aStandbyThatWasStoppedStaysDownUntilItIsStarted(KafkaBroker broker) {
+    void stoppedStandbyStaysDownUntilStarted(KafkaBroker broker) {
         try (TestCluster cluster = new TestCluster(broker)) {
             cluster.primary(1);
             TestNode second = cluster.standby(2);
@@ -91,9 +91,9 @@ class OrdersTest {
         }
     }
 
-    /// L4: the word to stop is void once the service has told everybody that nothing was stopped.
+    /// Rule L4: a stop command is void once the failover service has published that the switchover was abandoned.
     @Test
-    void aSwitchoverThatIsGivenUpDuringItsCheckpointStopsNobody(KafkaBroker broker) throws Exception {
+    void switchoverAbandonedDuringCheckpointDoesNotStopPrimary(KafkaBroker broker) throws Exception {
         try (TestCluster cluster = new TestCluster(broker)) {
             TestNode first = cluster.primary(1);
             cluster.standby(2);

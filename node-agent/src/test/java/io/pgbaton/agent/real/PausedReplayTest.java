@@ -13,9 +13,9 @@ import org.junit.jupiter.api.Test;
 @RealKafka
 class PausedReplayTest {
 
-    /// Its WAL receiver does not heed a new configuration then, and goes on receiving.
+    /// While replay is paused, the WAL receiver ignores a configuration change and keeps receiving.
     @Test
-    void aStandbyWhoseReplayIsPausedAnswersAnElection(KafkaBroker broker) {
+    void standbyWithPausedReplayRespondsToElection(KafkaBroker broker) {
         try (TestCluster cluster = new TestCluster(broker)) {
             TestNode first = cluster.primary(1);
             TestNode second = cluster.standby(2);

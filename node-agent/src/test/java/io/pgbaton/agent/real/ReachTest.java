@@ -23,7 +23,7 @@ import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/// Agents say which servers and which agents their hosts reach.
+/// Agents report which servers and agents are reachable from their hosts.
 @RealKafka
 class ReachTest {
 
@@ -31,7 +31,7 @@ class ReachTest {
     private static final String PASSWORD = "never-to-be-seen";
 
     @Test
-    void eachSaysWhatItReachesAndRelaysWhatAnotherDoes(KafkaBroker broker) throws IOException {
+    void reportsReachabilityAndRelaysOtherAgentsReports(KafkaBroker broker) throws IOException {
         try (TestCluster cluster = new TestCluster(broker)) {
             TestNode first = cluster.primary(1, "conninfo = '@conninfo password=" + PASSWORD + "'", "lease = 30s");
             TestNode second = cluster.standby(2, "lease = 30s");
@@ -64,7 +64,7 @@ class ReachTest {
         });
     }
 
-    /// By the server's own count: the agents' and the one of each query here.
+    /// Uses the server's session count, which includes the agents' sessions and one per query of this test.
     private static void whoAsksOftenOpensNoStormOfConnections(TestNode first, TestNode second) {
         long before = sessions(second);
         try (ExecutorService askers = Executors.newVirtualThreadPerTaskExecutor()) {
@@ -86,11 +86,11 @@ class ReachTest {
         assertThat(first.post(first.url() + "/api/v1/reach", "{}").statusCode()).isEqualTo(405);
     }
 
-    /// Its kernel still takes the connection, and nobody answers it.
+    /// The kernel still accepts the connection, but the server never responds.
     private static void aServerThatHangsHoldsUpNobodyForLong(TestNode first, TestNode second) {
         second.server.pause();
         try {
-            // the first answers on a busy machine may miss others too
+            // on a busy machine, the first responses may also report other nodes as unreachable
             await().atMost(BOUND).until(() -> {
                 Reach seen = reach(first, "/api/v1/reach");
                 return !target(seen, 2).isWhole() && target(seen, 1).isWhole();

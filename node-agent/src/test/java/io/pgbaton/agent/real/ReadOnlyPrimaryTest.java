@@ -11,9 +11,9 @@ import org.junit.jupiter.api.Test;
 @RealKafka
 class ReadOnlyPrimaryTest {
 
-    /// A read replica that was given `default_transaction_read_only` keeps it when it is promoted.
+    /// A read replica with `default_transaction_read_only` keeps the setting when it is promoted.
     @Test
-    void aPromotedServerOnWhichClientsCannotWriteIsToldUntilTheyCan(KafkaBroker broker) {
+    void reportsReadOnlyPrimaryUntilItIsWritable(KafkaBroker broker) {
         try (TestCluster cluster = new TestCluster(broker)) {
             TestNode node = cluster.node(1);
             node.server.initdb("max_connections = 100", "default_transaction_read_only = on");

@@ -15,14 +15,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/// A clone in the place of an old server, whose log the primary has no more.
+/// Replaces an existing server with a clone when the primary has removed the WAL that the server needs.
 @RealKafka
 class RecloneTest {
 
     private static final Duration BOUND = Duration.ofMinutes(2);
 
     @Test
-    void eachPartGoesWhereItWasAndWhatLiesBesideStays(KafkaBroker broker) throws Exception {
+    void keepsDirectoryLayoutAndUnrelatedFiles(KafkaBroker broker) throws Exception {
         try (TestCluster cluster = new TestCluster(broker)) {
             TestNode primary = cluster.primary(1);
             keepNoLog(primary);
@@ -36,7 +36,7 @@ class RecloneTest {
                     "tablespace_mapping = '" + there + "=" + here + "'",
                     "pg_basebackup_options = '--waldir=" + log + "'");
             cluster.join(node);
-            // a clone in the place of an old server asks the old server, not agent.conf
+            // a reclone takes its layout from the old server, not from agent.conf
             node.killAgent();
             node.reconfigure("tablespace_mapping", there + "=/nowhere");
             node.reconfigure("pg_basebackup_options", "--no-verify-checksums");
@@ -63,7 +63,7 @@ class RecloneTest {
     }
 
     @Test
-    void aLostSlotIsMadeAnewBeforeTheCopy(KafkaBroker broker) {
+    void recreatesLostSlotBeforeCloning(KafkaBroker broker) {
         try (TestCluster cluster = new TestCluster(broker)) {
             TestNode primary = cluster.primary(1, "use_replication_slots = on");
             keepNoLog(primary);
@@ -91,7 +91,7 @@ class RecloneTest {
     }
 
     @Test
-    void whatCannotRecoverFromItsOwnLogIsReplaced(KafkaBroker broker) {
+    void replacesServerThatCannotRecoverFromItsOwnWal(KafkaBroker broker) {
         try (TestCluster cluster = new TestCluster(broker)) {
             cluster.primary(1);
             TestNode node = cluster.standby(2);
@@ -109,7 +109,7 @@ class RecloneTest {
     }
 
     private static void awaitClone(TestCluster cluster, int number) {
-        await("the return")
+        await("the rejoin")
                 .atMost(BOUND)
                 .until(() -> cluster.events(number, EventKind.NODE_REJOIN).stream()
                         .anyMatch(event -> event.outcome().successful()));
@@ -132,10 +132,10 @@ class RecloneTest {
         primary.server.execute("CHECKPOINT");
     }
 
-    /// The primary has no more of the log that it wrote so far.
+    /// Makes the primary remove all WAL that it has written so far.
     static void recycle(TestNode primary) {
         String before = primary.server.query("SELECT pg_walfile_name(pg_current_wal_lsn())");
-        await("the log to be recycled").atMost(BOUND).until(() -> {
+        await("the WAL to be recycled").atMost(BOUND).until(() -> {
             writeASegment(primary);
             return !has(primary, before);
         });

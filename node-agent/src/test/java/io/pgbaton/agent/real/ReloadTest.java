@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/// HUP to the guard of a primary: another agent renews the lease, and nobody else notices.
+/// Sends HUP to the guard of a primary. A new agent takes over the lease without any interruption.
 @RealKafka
 class ReloadTest {
 
@@ -25,7 +25,7 @@ class ReloadTest {
     private static final int BUSY_PROCESSES = 4;
 
     @Test
-    void aPrimaryKeepsItsLeaseAndItsServerWhenItsAgentIsReloadedOnABusyHost(KafkaBroker broker) throws Exception {
+    void primaryKeepsLeaseAndServerDuringReloadOnBusyHost(KafkaBroker broker) throws Exception {
         try (TestCluster cluster = new TestCluster(broker)) {
             TestNode node = cluster.primary(1, "guard = on");
             node.server.execute("CREATE TABLE t (n bigint)");
@@ -67,7 +67,7 @@ class ReloadTest {
         node.reconfigure("lease", "soon");
         reload(node);
         await().atMost(BOUND).until(() -> node.log().contains("pgbaton-agent: not reloaded: "));
-        // it has said so before it ends
+        // the new agent logs the error before it exits
         await().atMost(BOUND).until(() -> nextAgent(node).isEmpty());
         node.reconfigure("lease", "3s");
         assertThat(runOf(cluster)).isEqualTo(before);

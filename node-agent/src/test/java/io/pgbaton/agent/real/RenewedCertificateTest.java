@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/// A server that shows the node's certificate, as `pgbaton node enrol --postgres` has it.
+/// A server that presents the node's certificate, as configured by `pgbaton node enrol --postgres`.
 @RealKafka
 class RenewedCertificateTest {
 
@@ -47,7 +47,7 @@ class RenewedCertificateTest {
     }
 
     @Test
-    void theServerShowsANewOneAlsoWhenItCameWhileNoAgentRan(KafkaBroker broker) throws Exception {
+    void serverPresentsRenewedCertificateEvenIfRenewedWhileAgentWasDown(KafkaBroker broker) throws Exception {
         try (TestCluster cluster = new TestCluster(broker)) {
             CredentialsFolder own = renew(cluster);
             TestNode node = cluster.node(

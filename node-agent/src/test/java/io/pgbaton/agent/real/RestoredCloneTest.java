@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.EnumSource.Mode;
 
-/// Clones out of backups of the real pgBackRest and the real Barman.
+/// Clones from backups taken with the real pgBackRest and Barman.
 @RealKafka
 class RestoredCloneTest {
 
@@ -38,7 +38,7 @@ class RestoredCloneTest {
 
     @ParameterizedTest
     @EnumSource(value = Tool.class, mode = Mode.EXCLUDE, names = "PG_BASEBACKUP")
-    void aBackupIsRestoredAndCatchesUpByTheArchiveToo(Tool tool, KafkaBroker broker) throws Exception {
+    void restoresBackupAndCatchesUpFromArchive(Tool tool, KafkaBroker broker) throws Exception {
         try (TestCluster cluster = new TestCluster(broker)) {
             TestNode primary = cluster.node(1);
             BackupOf backups = BackupOf.prepare(primary.server, tool);
@@ -61,7 +61,7 @@ class RestoredCloneTest {
                             "SELECT pg_tablespace_location(oid) FROM pg_tablespace" + " WHERE spcname = 'space'"))
                     .isEqualTo(here.toString());
             assertThat(node.server.query("SHOW archive_command")).isEqualTo(backups.archiveCommand());
-            await("the end of the archive's use")
+            await("restore_command to be removed")
                     .atMost(BOUND)
                     .until(() -> node.server.query("SHOW restore_command").isEmpty());
             assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(node.server.dataDirectory())))
@@ -77,7 +77,7 @@ class RestoredCloneTest {
 
     @ParameterizedTest
     @EnumSource(value = Tool.class, mode = Mode.EXCLUDE, names = "PG_BASEBACKUP")
-    void whatIsNotThereIsSaidAndABaseBackupCanBeAskedFor(Tool tool, KafkaBroker broker) throws Exception {
+    void reportsMissingBackupAndAllowsBaseBackupInstead(Tool tool, KafkaBroker broker) throws Exception {
         try (TestCluster cluster = new TestCluster(broker)) {
             TestNode primary = cluster.node(1);
             BackupOf backups = BackupOf.prepare(primary.server, tool);
@@ -100,7 +100,7 @@ class RestoredCloneTest {
 
     @ParameterizedTest
     @EnumSource(value = Tool.class, mode = Mode.EXCLUDE, names = "PG_BASEBACKUP")
-    void aBackupOfAnotherClusterIsRefused(Tool tool, KafkaBroker broker) throws Exception {
+    void rejectsBackupOfAnotherCluster(Tool tool, KafkaBroker broker) throws Exception {
         try (TestCluster others = new TestCluster(broker);
                 TestCluster cluster = new TestCluster(broker)) {
             TestNode stranger = others.node(1);
@@ -113,14 +113,14 @@ class RestoredCloneTest {
             ask(cluster, node, CloneOptions.NONE);
             await("the reason").atMost(BOUND).until(() -> node.log().contains(" is of database system "));
             assertThat(node.server.dataDirectory()).doesNotExist();
-            await("nothing left")
+            await("the partial copy to be removed")
                     .atMost(BOUND)
                     .until(() -> !Files.exists(node.server.dataDirectory().resolveSibling("data.pgbaton-clone")));
         }
     }
 
     @Test
-    void aKilledAgentsRestoreIsEndedAndMadeAnew(KafkaBroker broker) throws Exception {
+    void stopsAndRedoesRestoreOfKilledAgent(KafkaBroker broker) throws Exception {
         try (TestCluster cluster = new TestCluster(broker)) {
             TestNode primary = cluster.node(1);
             BackupOf backups = BackupOf.prepare(primary.server, Tool.BARMAN, "bandwidth_limit=6000");
@@ -148,7 +148,7 @@ class RestoredCloneTest {
         }
     }
 
-    /// Barman, or an rsync of its.
+    /// Returns the Barman process and its rsync processes.
     private static List<ProcessHandle> restoring(Path copy) {
         return ProcessHandle.allProcesses()
                 .filter(process -> Arrays.stream(process.info().arguments().orElse(new String[0]))
@@ -156,10 +156,10 @@ class RestoredCloneTest {
                 .toList();
     }
 
-    /// The primary has no more of the log that it wrote so far: only the archive has.
+    /// Makes the primary remove all WAL that it has written so far, so that only the archive has it.
     private static void recycle(TestNode primary) {
         String before = primary.server.query("SELECT pg_walfile_name(pg_current_wal_lsn())");
-        await("the log to be recycled").atMost(BOUND).until(() -> {
+        await("the WAL to be recycled").atMost(BOUND).until(() -> {
             primary.server.execute("SELECT pg_logical_emit_message(true, 'test', repeat('x', 1000))");
             primary.server.execute("SELECT pg_switch_wal()");
             primary.server.execute("CHECKPOINT");

@@ -12,15 +12,15 @@ import io.pgbaton.fleet.process.Signal;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/// What is called a return was one: where following or rewinding cannot help, the node is cloned, and told of
-/// once.
+/// A rejoin is reported only if it succeeded. If neither following nor rewinding can work, the node is cloned, and
+/// this is reported once.
 @RealKafka
 class ReturnTest {
 
     private static final Duration BOUND = Duration.ofMinutes(3);
 
     @Test
-    void aNodeComesBackBySomethingThatHelps(KafkaBroker broker) {
+    void rejoinsByMethodThatWorks(KafkaBroker broker) {
         try (TestCluster cluster = new TestCluster(broker)) {
             TestNode first = cluster.primary(1);
             TestNode second = cluster.standby(2);
@@ -49,7 +49,8 @@ class ReturnTest {
         awaitRows(second, "4");
     }
 
-    /// Its own checkpointer is held, as on a busy machine: `pg_rewind` would see one timeline and do nothing.
+    /// The node's checkpointer is stopped, as if on a busy machine. `pg_rewind` would see a single timeline and do
+    /// nothing.
     private static void promotedByHandBeforeItsCheckpoint(TestCluster cluster, TestNode first, TestNode second) {
         Signal.STOP.sendTo(checkpointerOf(second));
         second.server.execute("SELECT pg_promote(wait => false)");
@@ -60,7 +61,7 @@ class ReturnTest {
         awaitRows(second, "5");
     }
 
-    /// `pg_rewind` would rewind to the timeline before, to a server that never starts.
+    /// `pg_rewind` would rewind to the previous timeline and leave a server that cannot start.
     private static void theNewPrimaryHasMadeNoCheckpoint(TestCluster cluster, TestNode first, TestNode second) {
         first.refuseStandbys();
         first.server.execute("INSERT INTO t VALUES (4)");
@@ -83,9 +84,9 @@ class ReturnTest {
         awaitRows(first, "6");
     }
 
-    /// By the `count`th event of it.
+    /// Waits for the node's `count`th successful rejoin event.
     private static void awaitReturns(TestCluster cluster, int number, int count) {
-        await("the return of node " + number)
+        await("the rejoin of node " + number)
                 .atMost(BOUND)
                 .until(() -> cluster.events(number, EventKind.NODE_REJOIN).stream()
                                 .filter(event -> event.outcome().successful())

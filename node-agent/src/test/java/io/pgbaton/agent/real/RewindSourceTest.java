@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 class RewindSourceTest {
 
     @Test
-    void aSourceThatCannotBeReachedForAMomentIsNoReasonForANewBaseBackup(KafkaBroker broker) throws IOException {
+    void retriesRewindInsteadOfCloningIfSourceIsBrieflyUnreachable(KafkaBroker broker) throws IOException {
         try (TestCluster cluster = new TestCluster(broker)) {
             TestNode first = cluster.node(1);
             Path called = first.configurationFile().resolveSibling("bin").resolve("called");
@@ -40,7 +40,8 @@ class RewindSourceTest {
         }
     }
 
-    /// PostgreSQL's own, with a `pg_rewind` whose first call finds nobody at the source's port.
+    /// Returns a directory of PostgreSQL's programs in which the first call of `pg_rewind` fails to connect to the
+    /// source.
     private static Path programs(TestNode node, Path called) throws IOException {
         Path real = Path.of(node.server.binaries().program("pg_ctl")).getParent();
         Path all = Files.createDirectories(called.getParent());

@@ -10,7 +10,7 @@ import io.pgbaton.fleet.kafka.KafkaBroker;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// What `ALTER ROLE … SET` does to the agent's role: nothing.
+/// `ALTER ROLE … SET` on the agent's role has no effect on the agent.
 @RealKafka
 class RoleSettingsTest {
 
@@ -38,7 +38,7 @@ class RoleSettingsTest {
             "role = nobody");
 
     @Test
-    void noSettingOfTheRoleEndsASessionOrChangesWhatItSees(KafkaBroker broker) throws Exception {
+    void roleSettingsNeitherEndSessionsNorChangeResults(KafkaBroker broker) throws Exception {
         try (TestCluster cluster = new TestCluster(broker)) {
             TestNode first = cluster.node(1);
             first.server.initdb("max_connections = 100");
@@ -68,7 +68,7 @@ class RoleSettingsTest {
             assertThat(cluster.events(1, EventKind.SERVER_DOWN)).isEmpty();
             assertThat(cluster.events(1, EventKind.NODE_FENCED)).isEmpty();
 
-            // a whole failover, and the way back by a rewind
+            // a complete failover, followed by a rejoin with a rewind
             Operator.refuseStandbysOf(first);
             Operator.execute(first, "CREATE TABLE lost AS SELECT 1");
             first.server.killPostmaster();

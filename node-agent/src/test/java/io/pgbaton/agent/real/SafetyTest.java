@@ -23,7 +23,7 @@ class SafetyTest {
     private static final Duration BOUND = Duration.ofSeconds(60);
 
     @Test
-    void aServerStartedByHandWhileItsAgentIsDeadIsReadOnlyAndRejoins(KafkaBroker broker) {
+    void serverStartedManuallyWithoutAgentIsReadOnlyAndRejoins(KafkaBroker broker) {
         try (TestCluster cluster = new TestCluster(broker)) {
             TestNode first = cluster.primary(1);
             TestNode second = cluster.standby(2);
@@ -47,7 +47,7 @@ class SafetyTest {
     }
 
     @Test
-    void aPrimaryKeepsWritingWhileItsAgentIsKilledOrFrozenAndIsEndedWhenReplaced(KafkaBroker broker)
+    void primaryWritesWhileAgentIsKilledOrStoppedAndIsFencedWhenReplaced(KafkaBroker broker)
             throws IOException {
         try (TestCluster cluster = new TestCluster(broker)) {
             TestNode first = cluster.primary(1, "lease = 20s");
@@ -55,7 +55,7 @@ class SafetyTest {
             first.server.execute("CREATE TABLE heard (n int)");
             assertThat(Files.exists(first.server.dataDirectory().resolve("standby.signal")))
                     .isTrue();
-            // F3: a standby that hears the primary promises nothing
+            // Rule F3: a standby that is in contact with the primary makes no promise.
             Term next = cluster.openElection(false);
             await().atMost(BOUND).until(() -> !cluster.alive(next).isEmpty());
             assertThat(cluster.promises(next)).isEmpty();
@@ -64,17 +64,17 @@ class SafetyTest {
             first.killAgent();
             first.server.execute("CREATE TABLE t (n int)");
             first.startAgent();
-            // L7: back within the lease, it goes on
+            // Rule L7: an agent that restarts within the lease resumes it.
             await().atMost(BOUND).until(() -> first.log().contains("the lease of term 1 goes on"));
             cluster.await(
                     1,
                     beat -> !beat.beat().boot().equals(killed)
                             && beat.servesAs(Role.PRIMARY)
                             && beat.standing().term().value() == 1);
-            // V2: renewed by a heartbeat that did not wait for SQL, and told no lie
+            // Rule V2: the first heartbeat renews the lease without waiting for SQL, and reports the correct role.
             assertThat(cluster.firstOfRun(1).servesAs(Role.PRIMARY)).isTrue();
 
-            // F8: another node is primary now, and this server is still writable
+            // Rule F8: another node is the primary, and this server is still writable.
             Signal.STOP.sendTo(first.agentPid());
             cluster.promoteWithoutFreeze(2);
             Signal.CONT.sendTo(first.agentPid());
@@ -87,13 +87,13 @@ class SafetyTest {
     }
 
     @Test
-    void aPrimaryWhoseDirectoryIsMovedAwayIsReleasedWhenItEnds(KafkaBroker broker) throws IOException {
+    void releasesTermWhenPrimaryWithMovedDirectoryExits(KafkaBroker broker) throws IOException {
         try (TestCluster cluster = new TestCluster(broker)) {
             TestNode first = cluster.primary(1);
             long postmaster = first.postmasterPid();
             Path data = first.server.dataDirectory();
             Files.move(data, data.resolveSibling("aside"));
-            // it may have ended at a checkpoint already, which needs the old place
+            // the server may have exited already at a checkpoint, which needs the old path
             ProcessHandle.of(postmaster).ifPresent(ProcessHandle::destroyForcibly);
             cluster.await(1, beat -> beat.releases(new Term(1)));
             cluster.await(1, beat -> beat.server().state() == ServerState.NO_DATA);
@@ -101,7 +101,7 @@ class SafetyTest {
     }
 
     @Test
-    void aHungPrimaryIsKilledAndReleased(KafkaBroker broker) {
+    void killsHungPrimaryAndReleasesTerm(KafkaBroker broker) {
         try (TestCluster cluster = new TestCluster(broker)) {
             TestNode first = cluster.primary(1, "hang_timeout = 1s");
             first.server.pause();
@@ -112,7 +112,7 @@ class SafetyTest {
     }
 
     @Test
-    void aPrimaryThatIsNotHungYetIsSaidToOweAnAnswer(KafkaBroker broker) {
+    void reportsUnresponsivePrimaryBeforeHangTimeout(KafkaBroker broker) {
         try (TestCluster cluster = new TestCluster(broker)) {
             TestNode first = cluster.primary(1, "hang_timeout = 5min", "write_timeout = 5min");
             first.server.pause();
@@ -131,10 +131,10 @@ class SafetyTest {
     }
 
     @Test
-    void aPrimaryWhosePostmasterIsStoppedBySignalIsKilledAndReleased(KafkaBroker broker) throws IOException {
+    void killsPrimaryWithStoppedPostmasterAndReleasesTerm(KafkaBroker broker) throws IOException {
         try (TestCluster cluster = new TestCluster(broker)) {
             TestNode first = cluster.primary(1, "hang_timeout = 1s");
-            // its open sessions go on answering
+            // open sessions keep responding
             Signal.STOP.sendTo(first.postmasterPid());
             cluster.await(1, beat -> beat.releases(new Term(1)));
             cluster.await(1, beat -> beat.servesAs(Role.STANDBY));
@@ -142,7 +142,7 @@ class SafetyTest {
     }
 
     @Test
-    void aSwitchoverEndsThePrimaryCleanlyAndItFollowsWithoutARewind(KafkaBroker broker) {
+    void switchoverStopsPrimaryCleanlyAndNeedsNoRewind(KafkaBroker broker) {
         try (TestCluster cluster = new TestCluster(broker)) {
             TestNode first = cluster.primary(1);
             cluster.standby(2);
@@ -160,7 +160,7 @@ class SafetyTest {
     }
 
     @Test
-    void aForeignDataDirectoryIsRefusedAndNeverTouched(KafkaBroker broker) {
+    void refusesForeignDataDirectoryWithoutChangingIt(KafkaBroker broker) {
         try (TestCluster cluster = new TestCluster(broker)) {
             cluster.primary(1);
             TestNode foreign = cluster.node(2);
@@ -174,7 +174,7 @@ class SafetyTest {
     }
 
     @Test
-    void garbageOnTheDecisionLogIsOneLineAndAllGoesOn(KafkaBroker broker) {
+    void logsMalformedDecisionOnceAndContinues(KafkaBroker broker) {
         try (TestCluster cluster = new TestCluster(broker)) {
             TestNode first = cluster.primary(1);
             cluster.sendGarbage();
@@ -183,7 +183,7 @@ class SafetyTest {
             assertThat(first.get("/primary").statusCode()).isEqualTo(200);
             assertThat(first.get("/replica").statusCode()).isEqualTo(503);
             assertThat(first.get("/wal?from=0/1").statusCode())
-                    .as("the log is for the other agents' port")
+                    .as("WAL is served only on the peer port")
                     .isEqualTo(404);
             assertThat(first.get("/cluster").body()).contains("\"role\":\"leader\"");
             assertThat(first.get("/api/v1/node").body()).contains("\"heartbeat\"");

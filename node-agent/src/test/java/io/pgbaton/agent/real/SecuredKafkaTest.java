@@ -30,7 +30,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
-/// With TLS, a login, and the rights that docs/kafka.md gives an agent.
+/// Runs an agent with TLS, SASL authentication and the ACLs that docs/installation/kafka.md lists for an agent.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class SecuredKafkaTest {
 
@@ -104,7 +104,7 @@ class SecuredKafkaTest {
     }
 
     @Test
-    void anAgentThatForgotTlsSaysSoAndLivesOn() throws IOException, InterruptedException {
+    void agentWithoutTlsLogsCauseAndKeepsRunning() throws IOException, InterruptedException {
         Path log = folder.resolve("plain.log");
         Process agent = start(Map.of(), log);
         try {
@@ -121,7 +121,7 @@ class SecuredKafkaTest {
     }
 
     @Test
-    void anAgentWorksOverTlsWithinItsHeap() throws IOException {
+    void agentWorksOverTlsWithinItsHeap() throws IOException {
         Path log = folder.resolve("agent.log");
         ClusterId cluster = new ClusterId("secured");
         Process agent = start(kafka.login(AGENT, SecuredKafka.PASSWORD), log);
@@ -134,9 +134,9 @@ class SecuredKafkaTest {
         }
     }
 
-    /// As docs/security.md says. The node is alone, so that its lease rests on Kafka and nothing else.
+    /// Follows docs/security/key-rotation.md. The node has no peers, so its lease depends only on Kafka.
     @Test
-    void aPrimaryGoesOnWritingWhileItsLoginIsReplaced() throws Exception {
+    void primaryKeepsWritingWhileKafkaCredentialsAreReplaced() throws Exception {
         try (TestCluster cluster = new TestCluster(kafka.broker())) {
             List<String> settings = new ArrayList<>(List.of("bus = '" + kafka.bootstrapServers() + "'", "lease = 6s"));
             kafka.login(FIRST, SecuredKafka.PASSWORD)
@@ -158,7 +158,7 @@ class SecuredKafkaTest {
             cluster.await(1, beat -> !beat.beat().boot().equals(before));
             kafka.revoke(FIRST);
 
-            // of 200 ms each: two leases
+            // 60 heartbeats of 200 ms are two lease durations
             long beats = cluster.last(1).beat().sequence() + 60;
             cluster.await(1, beat -> beat.beat().sequence() > beats);
             writer.awaitMore(10);
@@ -168,7 +168,7 @@ class SecuredKafkaTest {
     }
 
     @Test
-    void whatIsWrongIsOneLine() throws IOException {
+    void reportsEachConnectionProblemInOneLine() throws IOException {
         String secured = kafka.bootstrapServers();
         Map<String, String> good = kafka.login(AGENT, SecuredKafka.PASSWORD);
         assertThat(check(secured, good).output()).endsWith("agent.conf is usable\n");

@@ -38,13 +38,13 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
 
-/// D3: what an agent with credentials says counts for a failover service that takes nothing else.
+/// Rule D3: a failover service that requires signatures accepts the records of an agent with credentials.
 @RealKafka
 class SignedAgentTest {
 
     private static final String FLEET = "prod";
     private static final ClusterId CLUSTER = new ClusterId("signed");
-    /// The broker has records of other tests, too.
+    /// The broker also has records of other tests.
     private static final SignatureRules ONLY_OURS =
             new SignatureRules(SignatureRules.Mode.OFF, Map.of(CLUSTER.name(), SignatureRules.Mode.REQUIRE));
 
@@ -85,7 +85,7 @@ class SignedAgentTest {
     }
 
     @Test
-    void whatAnAgentSaysCounts() throws IOException {
+    void agentRecordsPassSignatureVerification() throws IOException {
         KafkaTopics.createAll(broker, 4);
         Path file = configuration();
         BusAddress failover = failover();

@@ -15,7 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// The port that load balancers ask is open to others, too.
+/// The port for load balancer health checks is also reachable by other clients.
 @RealKafka
 class SlowClientsTest {
 
@@ -23,7 +23,7 @@ class SlowClientsTest {
     private static final int HEADER_BYTES = 190_000;
 
     @Test
-    void aCrowdOfUnfinishedRequestsCostsNoPrimaryItsLease(KafkaBroker broker) throws IOException {
+    void primaryKeepsLeaseDespiteManyIncompleteRequests(KafkaBroker broker) throws IOException {
         try (TestCluster cluster = new TestCluster(broker)) {
             TestNode node = cluster.primary(1);
             String boot = cluster.last(1).beat().boot();
@@ -34,7 +34,7 @@ class SlowClientsTest {
                 }
                 long before = cluster.last(1).beat().sequence();
                 cluster.await(1, beat -> beat.beat().sequence() > before + 20);
-                await("an answer beside them")
+                await("a response despite the slow clients")
                         .atMost(Duration.ofMinutes(1))
                         .ignoreExceptions()
                         .until(() -> node.get("/primary").statusCode() == 200);
@@ -48,7 +48,7 @@ class SlowClientsTest {
         }
     }
 
-    /// A client that is hung up on is a success of the other side.
+    /// The agent may close the connection, which is an acceptable defense.
     private static Socket unfinished(TestNode node) throws IOException {
         Socket client = new Socket(InetAddress.getLoopbackAddress(), node.httpPort);
         try {
@@ -56,7 +56,7 @@ class SlowClientsTest {
                     .write(("GET / HTTP/1.1\r\nX-Slow: " + "x".repeat(HEADER_BYTES))
                             .getBytes(StandardCharsets.US_ASCII));
         } catch (IOException e) {
-            // refused
+            // the agent closed the connection
         }
         return client;
     }

@@ -13,15 +13,15 @@ import java.time.Duration;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
-/// A server that answers every query and commits nothing any more.
+/// A server that responds to every query but cannot commit.
 @RealKafka
 class StalledWritesTest {
 
     @Test
-    void aPrimaryWhoseCommitsDoNotEndIsKilledAndReleased(KafkaBroker broker) throws Exception {
+    void killsPrimaryWithStalledCommitsAndReleasesTerm(KafkaBroker broker) throws Exception {
         try (TestCluster cluster = new TestCluster(broker)) {
             TestNode first = cluster.primary(1, "write_timeout = 1s");
-            // between two writes its last words are the question who waits for standbys
+            // between writes, the probe's last query is the one that looks for sessions waiting for standbys
             String prober = "SELECT pid FROM pg_stat_activity WHERE (query LIKE '%pg_logical_emit_message%'"
                     + " OR query LIKE '%wait_event = ''SyncRep''%') AND pid <> pg_backend_pid()";
             Awaitility.await("the write probe")
@@ -31,7 +31,7 @@ class StalledWritesTest {
                             .equals("0"));
             assertThat(cluster.last(1).servesAs(Role.PRIMARY)).isTrue();
 
-            // its commit ends no more, as on a disk that does not answer
+            // the probe's commit never completes, as on an unresponsive disk
             String pid = first.server.query(prober);
             assertThat(new ProcessBuilder("kill", "-STOP", pid).start().waitFor())
                     .isZero();
@@ -39,7 +39,7 @@ class StalledWritesTest {
             cluster.await(1, beat -> beat.releases(new Term(1)));
             ClusterEvent down = cluster.awaitEvent(1, EventKind.SERVER_DOWN);
             assertThat(down.outcome().data()).containsEntry("reason", Reason.STORAGE_STALLED.name());
-            Awaitility.await("the end of the stopped backend")
+            Awaitility.await("the stopped backend to exit")
                     .atMost(Duration.ofSeconds(30))
                     .until(() -> ProcessHandle.of(Long.parseLong(pid)).isEmpty());
         }

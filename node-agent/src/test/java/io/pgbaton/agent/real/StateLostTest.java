@@ -12,12 +12,12 @@ import java.time.Duration;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
-/// Rule D2: an agent that finds no state directory beside its server.
+/// Rule D2: an agent that finds a server but no state directory.
 @RealKafka
 class StateLostTest {
 
     @Test
-    void itTouchesNothingUntilTheViewNamesItAndSaysWhenItCould(KafkaBroker broker) {
+    void leavesServerAloneUntilViewNamesNewInstallation(KafkaBroker broker) {
         try (TestCluster cluster = new TestCluster(broker)) {
             cluster.primary(1);
             TestNode standby = cluster.standby(2);
@@ -29,7 +29,7 @@ class StateLostTest {
             Folders.delete(standby.stateDirectory());
             standby.startAgent();
 
-            Awaitility.await("its new installation, once others reach nobody else at its address")
+            Awaitility.await("the new installation ID, once peers find no other agent at this address")
                     .atMost(Duration.ofMinutes(2))
                     .until(() -> cluster.described(2)
                             .map(NodeDescribed::profile)

@@ -20,7 +20,7 @@ class SynchronousTest {
     private static final String NAMES = "SHOW synchronous_standby_names";
 
     @Test
-    void aViewIsNamedOnlyOnceCommitsWaitForItsStandbys(KafkaBroker broker) {
+    void reportsViewOnlyOnceCommitsWaitForItsStandbys(KafkaBroker broker) {
         try (TestCluster cluster = new TestCluster(broker)) {
             TestNode first = cluster.primary(1);
             TestNode second = cluster.standby(2);
@@ -46,7 +46,7 @@ class SynchronousTest {
 
             renameWhileCommitsWait(cluster, first, second);
 
-            // the next primary's first commit waits, too
+            // the first commit on the next primary also waits
             cluster.policy = ClusterPolicy.NONE.with(new ClusterPolicy.Synchronous(1, List.of(first.id)));
             first.server.killPostmaster();
             cluster.await(1, beat -> beat.releases(cluster.view().term()));
@@ -60,7 +60,7 @@ class SynchronousTest {
             cluster.await(2, beat -> beat.standing().view() == cluster.version());
             assertThat(second.server.query(NAMES)).isEmpty();
 
-            // a name that never comes, set by hand: commits wait for nobody
+            // a manually set name that matches no standby blocks commits indefinitely
             second.server.execute("ALTER SYSTEM SET synchronous_standby_names = 'nosuch'");
             second.server.execute("SELECT pg_reload_conf()");
             Awaitility.await()
@@ -72,8 +72,7 @@ class SynchronousTest {
         }
     }
 
-    /// The standby is attached under its new name before the old one is given up, and no commit waits for the
-    /// change.
+    /// The standby attaches under its new name before the old name is removed, so the change blocks no commit.
     private static void renameWhileCommitsWait(TestCluster cluster, TestNode first, TestNode second) {
         second.killAgent();
         second.rename("alpha");

@@ -22,7 +22,7 @@ class TailRescueTest {
     private static final int ROUNDS = 3;
 
     @Test
-    void noAcknowledgedRowIsLostWhenAPostmasterDiesOnALivingHost(KafkaBroker broker) throws InterruptedException {
+    void losesNoAcknowledgedRowWhenPostmasterDiesOnLiveHost(KafkaBroker broker) throws InterruptedException {
         try (TestCluster cluster = new TestCluster(broker)) {
             TestNode first = cluster.primary(1);
             TestNode second = cluster.standby(2);
@@ -33,7 +33,7 @@ class TailRescueTest {
             for (int round = 1; round <= ROUNDS; round++) {
                 Writer writer = Writer.into(primary);
                 writer.awaitMore(200);
-                // the receiver stops hearing, the primary goes on acknowledging
+                // the standby stops receiving while the primary keeps acknowledging commits
                 standby.server.execute("ALTER SYSTEM SET primary_conninfo = ''");
                 standby.server.execute("SELECT pg_reload_conf()");
                 writer.awaitMore(50);
@@ -43,7 +43,7 @@ class TailRescueTest {
 
                 Term term = cluster.view().term();
                 cluster.await(primary.id.value(), beat -> beat.releases(term));
-                // what it has of an older timeline is not the end of its log
+                // WAL of an older timeline is not served as the tail
                 HttpResponse<String> older = primary.getAsPeer("/wal?from=0/3000000&timeline=1");
                 assertThat(older.statusCode()).isEqualTo(409);
                 assertThat(older.body()).contains("this node's log ends on timeline " + (round + 1));
@@ -68,9 +68,9 @@ class TailRescueTest {
         }
     }
 
-    /// The log holds rows of tables, and what is fetched is replayed.
+    /// WAL contains table data, and the fetched WAL is replayed.
     @Test
-    void withASecretTheLogGoesFromMemberToMemberAlone(KafkaBroker broker) {
+    void servesWalTailOnlyToMembersWithClusterSecret(KafkaBroker broker) {
         String secret = "cluster_secret = 'of this cluster and no other'";
         try (TestCluster cluster = new TestCluster(broker)) {
             TestNode first = cluster.primary(1, secret);
@@ -90,7 +90,7 @@ class TailRescueTest {
     }
 
     @Test
-    void whoCannotFetchARequiredTailGivesTheTermUpAndIsNoPrimary(KafkaBroker broker) {
+    void releasesTermIfRequiredTailCannotBeFetched(KafkaBroker broker) {
         try (TestCluster cluster = new TestCluster(broker)) {
             TestNode first = cluster.primary(1);
             TestNode second = cluster.standby(2);
@@ -99,14 +99,14 @@ class TailRescueTest {
             cluster.await(1, beat -> beat.releases(lost));
             cluster.freeze(true, 1);
             Term next = lost.next();
-            // nobody listens at port 1
+            // nothing listens on port 1
             cluster.choose(2, new Decision.Tail(first.id, "http://127.0.0.1:1", 2_000, true));
 
             cluster.await(2, beat -> beat.releases(next));
             assertThat(cluster.awaitEvent(2, EventKind.PROMOTE_ERROR).outcome().details())
                     .contains("on-server-crash is restart");
             cluster.await(2, beat -> beat.servesAs(Role.STANDBY));
-            // what it said may be older than the restart that gave the term up
+            // the heartbeat may predate the restart that released the term
             await().atMost(Duration.ofMinutes(1))
                     .ignoreExceptions()
                     .until(() ->

@@ -32,7 +32,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
-/// Reads what agents of one cluster say, and writes what they are to do.
+/// Reads the records of one cluster's agents from Kafka, and writes decisions for them.
 final class TestBus implements AutoCloseable {
 
     private final ClusterId cluster;
@@ -68,7 +68,7 @@ final class TestBus implements AutoCloseable {
         }
     }
 
-    /// Writes these in one transaction that stays open while `meanwhile` runs.
+    /// Writes the decisions in one transaction, which stays open while `meanwhile` runs.
     void sendInTransaction(List<Decision> together, Runnable meanwhile) {
         try (KafkaProducer<byte[], byte[]> open = new KafkaProducer<>(
                 Map.of(
@@ -146,7 +146,7 @@ final class TestBus implements AutoCloseable {
         return Optional.ofNullable(beats.get(node));
     }
 
-    /// The first heartbeat of the run of an agent that `beat` is of.
+    /// Returns the first heartbeat of the agent process that sent `beat`.
     Heartbeat firstOfRun(Heartbeat beat) {
         return Objects.requireNonNull(firstOfRuns.get(beat.beat().boot()));
     }
@@ -167,7 +167,7 @@ final class TestBus implements AutoCloseable {
         return List.copyOf(events);
     }
 
-    /// The decision log in its order, with what is not committed yet.
+    /// Returns the decision log in order, including uncommitted records.
     List<Decision> decisions() {
         return List.copyOf(decisions);
     }

@@ -39,7 +39,7 @@ import java.util.stream.Collectors;
 import org.awaitility.core.ConditionTimeoutException;
 import org.jspecify.annotations.Nullable;
 
-/// A cluster of test nodes, with the test in the failover service's place.
+/// A cluster of test nodes. The test acts as the failover service.
 final class TestCluster implements AutoCloseable {
 
     private static final Duration BOUND = Duration.ofSeconds(60);
@@ -48,9 +48,9 @@ final class TestCluster implements AutoCloseable {
     private final List<TestNode> nodes = new ArrayList<>();
     private final String bootstrap;
     private final TestBus bus;
-    /// Of every view from now on.
+    /// The policy of all subsequent views.
     ClusterPolicy policy = ClusterPolicy.NONE;
-    /// Whom a node streams from that does not stream from the primary.
+    /// The upstream of each node that does not stream from the primary.
     final Map<NodeId, NodeId> cascades = new HashMap<>();
 
     private final List<ClusterView.Opened> opened = new ArrayList<>();
@@ -73,15 +73,15 @@ final class TestCluster implements AutoCloseable {
         return node;
     }
 
-    /// A node whose server is the primary of term 1.
+    /// Starts a node whose server is the primary of term 1.
     TestNode primary(int number, String... settings) {
         TestNode node = node(number, settings);
-        // not below initdb's own value: a standby may not have less than its log was written with
+        // not below initdb's value, because a standby needs at least the value recorded in its WAL
         node.server.initdb("max_connections = 100");
         return firstPrimary(node);
     }
 
-    /// One that archives its log into `backups`, and keeps none for others.
+    /// Starts a primary that archives its WAL to `backups` and retains none for standbys.
     TestNode archivingPrimary(TestNode node, BackupOf backups) {
         node.server.initdb(
                 "max_connections = 100",
@@ -93,14 +93,14 @@ final class TestCluster implements AutoCloseable {
         return node;
     }
 
-    /// One whose data directory `pg_rewind` refuses.
+    /// Starts a primary whose data directory `pg_rewind` rejects.
     TestNode primaryThatCannotBeRewound(int number) {
         TestNode node = node(number);
         node.server.initdb("max_connections = 100", "wal_log_hints = off");
         return firstPrimary(node);
     }
 
-    /// One whose `pg_hba.conf` is at `etc/pg_hba.conf` beside its data directory.
+    /// Starts a primary whose `pg_hba.conf` is `etc/pg_hba.conf`, next to its data directory.
     TestNode primaryWithRulesOutside(int number) throws IOException {
         TestNode node = node(number);
         Path rules = node.server.dataDirectory().resolveSibling("etc").resolve("pg_hba.conf");
@@ -110,7 +110,7 @@ final class TestCluster implements AutoCloseable {
         return firstPrimary(node);
     }
 
-    /// Of one whose server is initialised already.
+    /// Makes a node with an initialized server the primary of term 1.
     TestNode firstPrimary(TestNode node) {
         int number = node.id.value();
         node.startAgent();
@@ -121,7 +121,7 @@ final class TestCluster implements AutoCloseable {
         return node;
     }
 
-    /// A node cloned by its agent from the primary, streaming.
+    /// Starts a node that its agent clones from the primary, and waits until it streams.
     TestNode standby(int number, String... settings) {
         return join(node(number, settings));
     }
@@ -149,7 +149,7 @@ final class TestCluster implements AutoCloseable {
         view = next.view();
     }
 
-    /// The view that would come next, not written.
+    /// Returns the next view without publishing it.
     Decision.ViewChanged nextView(long term, @Nullable Integer primary, Phase phase) {
         List<ClusterView.Member> members = nodes.stream()
                 .flatMap(node -> bus.described(node.id).stream())
@@ -177,12 +177,12 @@ final class TestCluster implements AutoCloseable {
         return new Decision.ViewChanged(next, version(), Reason.NODE_CHANGED, "by the test");
     }
 
-    /// In one transaction that stays open while `meanwhile` runs.
+    /// Publishes the decisions in one transaction, which stays open while `meanwhile` runs.
     void decideInTransaction(List<Decision> together, Runnable meanwhile) {
         bus.sendInTransaction(together, meanwhile);
     }
 
-    /// Every decision of the log so far, also those of a transaction that is still open.
+    /// Returns all decisions so far, including those of an open transaction.
     List<Decision> decisions() {
         return bus.decisions();
     }
@@ -203,12 +203,12 @@ final class TestCluster implements AutoCloseable {
         return next;
     }
 
-    /// Repeats the open election's freeze, as a service does that may have missed the answers, and waits for as
-    /// many once more.
+    /// Repeats the freeze of the open election, as a service does if it may have missed the responses, and waits
+    /// for the same number of responses again.
     void askAgain(boolean released, int answers) {
         Term next = view.term().next();
         decide(new Decision.Freeze(id, version(), next, released));
-        await("answers once more").atMost(BOUND).until(() -> promises(next).size() >= 2 * answers);
+        await("the repeated responses").atMost(BOUND).until(() -> promises(next).size() >= 2 * answers);
     }
 
     /// Promotes `number` under the next term, with the tail of `from` when given, and waits until it is primary.
@@ -225,7 +225,7 @@ final class TestCluster implements AutoCloseable {
         decide(new Decision.Promote(id, version(), next, new NodeId(number), tail));
     }
 
-    /// R4: the view tells which timeline this term opened.
+    /// Rule R4: the view records which timeline this term opened.
     private void becomesSteady(int number, Term next) {
         Heartbeat primary = await(
                 number,
@@ -239,7 +239,7 @@ final class TestCluster implements AutoCloseable {
         change(next.value(), number, new Phase.Steady());
     }
 
-    /// What an owner that was wrong about the old primary would write.
+    /// Publishes what a failover service would if it wrongly considered the old primary dead.
     void promoteWithoutFreeze(int number) {
         promote(number, null);
     }
@@ -270,7 +270,7 @@ final class TestCluster implements AutoCloseable {
                 "{\"type\":\"teleport\",\"cluster\":\"x\"}".getBytes(java.nio.charset.StandardCharsets.UTF_8));
     }
 
-    /// All that was heard on the bus, as text.
+    /// Returns the events and latest reports read from Kafka, as text.
     String heard() {
         return bus.events() + " "
                 + nodes.stream()
@@ -295,7 +295,7 @@ final class TestCluster implements AutoCloseable {
                     .until(() -> bus.last(node).filter(condition).isPresent()
                             && bus.described(node).isPresent());
         } catch (ConditionTimeoutException e) {
-            throw new AssertionError("node " + number + " last said " + bus.last(node) + "\n" + lastLogs(), e);
+            throw new AssertionError("Timed out waiting for node " + number + "; last heartbeat: " + bus.last(node) + "\n" + lastLogs(), e);
         }
         return bus.last(node).orElseThrow();
     }
@@ -310,7 +310,7 @@ final class TestCluster implements AutoCloseable {
         return org.awaitility.Awaitility.await(what);
     }
 
-    /// The first heartbeat of the run of the agent that runs now.
+    /// Returns the first heartbeat of the current agent process.
     Heartbeat firstOfRun(int number) {
         return bus.firstOfRun(last(number));
     }
@@ -328,7 +328,7 @@ final class TestCluster implements AutoCloseable {
         return events(number, kind).getLast();
     }
 
-    /// Each once, as those who receive them have them: what is told again has the id it had before.
+    /// Returns the events deduplicated by ID, as consumers see them. A repeated event keeps its ID.
     List<ClusterEvent> events(int number, EventKind kind) {
         Set<Object> ids = new HashSet<>();
         return bus.events().stream()

@@ -24,7 +24,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// One server and the agent beside it. A setting that a test names replaces the usual one.
+/// A PostgreSQL server and its agent. Settings passed by a test override the defaults.
 final class TestNode implements AutoCloseable {
 
     private static final HttpClient HTTP = HttpClient.newHttpClient();
@@ -82,7 +82,7 @@ final class TestNode implements AutoCloseable {
         }
     }
 
-    /// More lines of its configuration, for the agent that starts next.
+    /// Appends settings to the configuration file. They apply to the next agent that starts.
     void configure(String... settings) {
         try {
             Files.writeString(
@@ -92,12 +92,12 @@ final class TestNode implements AutoCloseable {
         }
     }
 
-    /// Another name, for the agent that starts next.
+    /// Changes the node name for the next agent that starts.
     void rename(String name) {
         reconfigure("node_name", name);
     }
 
-    /// Another value for a line that is there, for the agent that starts next.
+    /// Changes an existing setting for the next agent that starts.
     void reconfigure(String name, String value) {
         try {
             List<String> lines = Files.readAllLines(configurationFile()).stream()
@@ -125,12 +125,12 @@ final class TestNode implements AutoCloseable {
         return scheme + "://localhost:" + httpPort;
     }
 
-    /// Where the other agents ask it.
+    /// Returns the URL that other agents use.
     String peerUrl() {
         return scheme + "://127.0.0.1:" + peerPort;
     }
 
-    /// With its guard, when the node has one.
+    /// Starts the agent, under its guard if the node has one.
     Process startAgent() {
         return start(
                 guarded() ? AgentProgram.guarded(configurationFile()) : AgentProgram.commandLine(configurationFile()));
@@ -144,7 +144,7 @@ final class TestNode implements AutoCloseable {
         }
     }
 
-    /// What a guard does when it is asked for a reload: the new agent is ready when the old one is told to go.
+    /// Replaces the agent as the guard does on a reload: the old agent is stopped once the new one is ready.
     void replaceAgent() {
         Process old = java.util.Objects.requireNonNull(agent);
         int ready = log().split(READY, -1).length;
@@ -153,7 +153,7 @@ final class TestNode implements AutoCloseable {
         start(command);
         await("the new agent").until(() -> log().split(READY, -1).length > ready);
         old.destroy();
-        await("the old agent's end").until(() -> !old.isAlive());
+        await("the old agent to exit").until(() -> !old.isAlive());
     }
 
     private Process start(List<String> command) {
@@ -170,7 +170,7 @@ final class TestNode implements AutoCloseable {
         }
     }
 
-    /// Nobody receives anything from this server any more, from the moment this returns.
+    /// Rejects replication connections to this server, and returns once none is left.
     void refuseStandbys() {
         String loaded = server.query("SELECT pg_conf_load_time()");
         Path rules = server.dataDirectory().resolve("pg_hba.conf");
@@ -184,7 +184,7 @@ final class TestNode implements AutoCloseable {
             throw new UncheckedIOException(e);
         }
         server.execute("SELECT pg_reload_conf()");
-        // a session inherits the time: one with a later time comes from a postmaster that has read the rules
+        // a session inherits the load time, so a later time shows that the postmaster has reloaded pg_hba.conf
         await("the new rules")
                 .until(() -> !server.query("SELECT pg_conf_load_time()").equals(loaded));
         await("the end of replication").until(() -> {
@@ -197,7 +197,7 @@ final class TestNode implements AutoCloseable {
         return org.awaitility.Awaitility.await(what).atMost(java.time.Duration.ofSeconds(30));
     }
 
-    /// Another agent of the same configuration; answers its exit status.
+    /// Runs a second agent with the same configuration and returns its exit status.
     int runSecondAgent() {
         Process first = agent;
         try {
@@ -240,12 +240,12 @@ final class TestNode implements AutoCloseable {
         }
     }
 
-    /// Status and body of a page of the agent's.
+    /// Sends a GET request to the agent's HTTP port.
     HttpResponse<String> get(String path) {
         return answer(HttpRequest.newBuilder(URI.create(url() + path)).build());
     }
 
-    /// A page for the other agents.
+    /// Sends a GET request to the agent's peer port.
     HttpResponse<String> getAsPeer(String path) {
         return answer(HttpRequest.newBuilder(URI.create(peerUrl() + path)).build());
     }
@@ -269,7 +269,7 @@ final class TestNode implements AutoCloseable {
     @Override
     public void close() {
         killAgent();
-        // that was the guard, if there is one
+        // with a guard, that killed only the guard
         ProcessId.in(stateDirectory().resolve("agent.pid")).ifPresent(left -> left.send(Signal.KILL));
         server.killAll();
         if (System.getProperty("keep") == null) {

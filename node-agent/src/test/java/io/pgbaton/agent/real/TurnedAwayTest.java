@@ -22,14 +22,14 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// A server that does not let its agent in lives: it is not fenced, and people hear why.
+/// A server that rejects its agent's login is alive. It is not fenced, and the cause is reported.
 @RealKafka
 class TurnedAwayTest {
 
     private static final Duration BOUND = Duration.ofSeconds(60);
 
     @Test
-    void aPrimaryThatTurnsItsAgentAwayStaysPrimaryAndSaysWhy(KafkaBroker broker) throws Exception {
+    void primaryThatRejectsAgentStaysPrimaryAndCauseIsReported(KafkaBroker broker) throws Exception {
         try (TestCluster cluster = new TestCluster(broker)) {
             TestNode node = cluster.node(1);
             Certificates certificates = Certificates.beside(node);
@@ -50,13 +50,13 @@ class TurnedAwayTest {
             Files.copy(certificates.own(), trusted, StandardCopyOption.REPLACE_EXISTING);
             restored(cluster, 1);
 
-            // nobody but the operator gets in, whatever the way
+            // only the operator role can log in, by any route
             Path rules = node.server.dataDirectory().resolve("pg_hba.conf");
             List<String> before = Files.readAllLines(rules);
             Files.write(rules, List.of("host all operator all trust"));
             String loaded = Operator.query(node, "SELECT pg_conf_load_time()");
             Operator.execute(node, "SELECT pg_reload_conf()");
-            // who comes back before the postmaster has read them is let in by the old ones
+            // a client that reconnects before the postmaster has reloaded is admitted by the old rules
             await("the new rules")
                     .atMost(BOUND)
                     .until(() ->
@@ -66,11 +66,11 @@ class TurnedAwayTest {
             cluster.await(
                     1, beat -> beat.servesAs(Role.PRIMARY) && beat.server().wal() == null);
             node.replaceAgent();
-            // told already, by the agent before
+            // the previous agent has already reported this
             assertThat(words(cluster, 2)).contains("does not let its agent in");
             Operator.execute(node, "CREATE TABLE written ()");
             Files.write(rules, before);
-            // what stood in the log when it began was said to the run before
+            // decisions that precede the agent's start are treated as addressed to the previous agent
             await().atMost(BOUND)
                     .ignoreExceptions()
                     .until(() -> node.get("/api/v1/node").body().contains("\"view\""));
@@ -97,7 +97,7 @@ class TurnedAwayTest {
     }
 
     @Test
-    void aStandbyIsFoundAtItsOwnPortAndOneThatHangsIsRestartedAndStopped(KafkaBroker broker) throws Exception {
+    void findsStandbyOnItsOwnPortAndRestartsOrStopsItWhenHung(KafkaBroker broker) throws Exception {
         try (TestCluster cluster = new TestCluster(broker)) {
             TestNode first = cluster.primary(1);
             TestNode second = cluster.standby(2);
@@ -132,9 +132,9 @@ class TurnedAwayTest {
         }
     }
 
-    /// Its role was locked before the failover: the remedy can come by streaming alone.
+    /// The agent's role was locked before the failover, so the fix can reach the standby only through replication.
     @Test
-    void aStandbyThatLetsNoAgentInIsRepointedAllTheSame(KafkaBroker broker) throws Exception {
+    void repointsStandbyThatRejectsAgent(KafkaBroker broker) throws Exception {
         try (TestCluster cluster = new TestCluster(broker)) {
             TestNode first = cluster.primary(1);
             TestNode second = cluster.standby(2);
@@ -176,7 +176,7 @@ class TurnedAwayTest {
         return cluster.events(2, EventKind.NODE_SERVICE).getLast().outcome().details();
     }
 
-    /// Of the event that tells for the `count`th time that the agent is turned away, and not more often.
+    /// Waits for exactly `count` rejection events and returns the details of the last one.
     private static String words(TestCluster cluster, int count) {
         await().atMost(BOUND)
                 .until(() -> cluster.events(1, EventKind.AGENT_TURNED_AWAY).size() >= count);

@@ -16,14 +16,14 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/// What is slow is waited for: it is no reason to throw a whole data directory away.
+/// The agent waits for slow operations instead of discarding the data directory.
 @RealKafka
 class WaitingTest {
 
     private static final Duration BOUND = Duration.ofMinutes(2);
 
     @Test
-    void aRecoveryWhoseArchiveIsAwayGoesOnWhenItIsBack(KafkaBroker broker) throws Exception {
+    void recoveryContinuesWhenArchiveBecomesAvailable(KafkaBroker broker) throws Exception {
         try (TestCluster cluster = new TestCluster(broker)) {
             TestNode primary = cluster.node(1);
             Path archive = RecloneTest.folder(primary, "archive");
@@ -57,9 +57,10 @@ class WaitingTest {
         }
     }
 
-    /// The third one's control file shows the timeline before last: its checkpointer is held, as by a slow disk.
+    /// The third node's control file shows an old timeline, because its checkpointer is stopped as if by a slow
+    /// disk.
     @Test
-    void aRestartpointThatTakesLongIsWaitedForAndThenItIsRewound(KafkaBroker broker) {
+    void waitsForSlowRestartpointBeforeRewinding(KafkaBroker broker) {
         try (TestCluster cluster = new TestCluster(broker)) {
             TestNode first = cluster.primary(1);
             TestNode second = cluster.standby(2);
@@ -108,7 +109,7 @@ class WaitingTest {
         node.killAgent();
         node.server.execute("ALTER SYSTEM SET primary_conninfo = ''");
         node.server.execute("SELECT pg_reload_conf()");
-        await("the end of its receiver")
+        await("the WAL receiver to exit")
                 .atMost(BOUND)
                 .until(() -> node.server
                         .query("SELECT count(*) FROM pg_stat_wal_receiver")

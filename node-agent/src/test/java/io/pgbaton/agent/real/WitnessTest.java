@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class WitnessTest {
 
     @Test
-    void aWitnessHasNoServerAndSaysWhetherThePrimaryAnswers(KafkaBroker broker) {
+    void witnessHasNoServerAndReportsWhetherPrimaryResponds(KafkaBroker broker) {
         try (TestCluster cluster = new TestCluster(broker)) {
             TestNode primary = cluster.primary(1);
             TestNode witness = cluster.node(3, "witness = true");
@@ -31,7 +31,7 @@ class WitnessTest {
             primary.killAgent();
             cluster.await(3, beat -> !seesWithin(beat, 3_000));
 
-            // an election does not concern it
+            // a witness makes no promise in an election
             cluster.change(1, 1, new Phase.Steady());
             cluster.openElection(true);
             long opened = cluster.last(3).beat().sequence();

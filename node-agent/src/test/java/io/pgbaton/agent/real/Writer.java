@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 import org.awaitility.Awaitility;
 
-/// Inserts into `t`, one row a transaction, until its server is gone; counts what was acknowledged.
+/// Inserts one row per transaction into `t` until the server stops, and counts the acknowledged commits.
 final class Writer {
 
     private final AtomicLong acknowledged = new AtomicLong();
@@ -31,7 +31,7 @@ final class Writer {
                 acknowledged.incrementAndGet();
             }
         } catch (SQLException e) {
-            // the server is gone
+            // the server has stopped
         }
     }
 

@@ -1,5 +1,5 @@
-/// The real agent, as a process, beside real PostgreSQL servers and a real Kafka broker; the test plays the
-/// failover service by writing the decision log.
+/// Runs the agent as a process with real PostgreSQL servers and a real Kafka broker. The tests act as the failover
+/// service by writing the decision log.
 @NullMarked
 package io.pgbaton.agent.real;
 

@@ -17,13 +17,13 @@ class RemediesTest {
     private static final Remedies.Means NO_CLONE = new Remedies.Means(false, "/data", Long.MAX_VALUE);
 
     @Test
-    void whatFitsFollowsWhateverWasTried() {
+    void compatibleStandbyFollowsRegardlessOfEarlierAttempts() {
         assertThat(Remedies.next(new StandbyDiagnosis.Fits(), TriedRemedies.NOTHING.anotherClone(), NO_CLONE))
                 .isEqualTo(new Remedy.Follow());
     }
 
     @Test
-    void oneDivergenceIsRewoundOnceAndThenCloned() {
+    void rewindsSameDivergenceOnceAndThenClones() {
         StandbyDiagnosis found = diverged(2, 2, "0/5000060");
         assertThat(Remedies.next(found, TriedRemedies.NOTHING, ALL)).isEqualTo(new Remedy.Rewind());
         assertThat(Remedies.next(found, TriedRemedies.NOTHING.rewindOf(found), ALL))
@@ -31,14 +31,14 @@ class RemediesTest {
     }
 
     @Test
-    void anotherDivergenceIsRewoundAgain() {
+    void rewindsAgainForDifferentDivergence() {
         TriedRemedies before = TriedRemedies.NOTHING.rewindOf(diverged(2, 2, "0/5000060"));
         assertThat(Remedies.next(diverged(2, 2, "0/7000060"), before, ALL)).isEqualTo(new Remedy.Rewind());
         assertThat(Remedies.next(diverged(3, 3, "0/5000060"), before, ALL)).isEqualTo(new Remedy.Rewind());
     }
 
     @Test
-    void aPromotionThatTheControlFileDoesNotShowIsNeverRewound() {
+    void neverRewindsPromotionMissingFromControlFile() {
         assertThat(Remedies.next(diverged(2, 1, "0/5000060"), TriedRemedies.NOTHING, ALL))
                 .isInstanceOfSatisfying(
                         Remedy.CloneAnew.class,
@@ -46,14 +46,14 @@ class RemediesTest {
     }
 
     @Test
-    void withoutTheRightToCloneAPersonIsAsked() {
+    void requiresOperatorIfCloningIsDisabled() {
         assertThat(Remedies.next(GONE, TriedRemedies.NOTHING, NO_CLONE))
                 .isEqualTo(new Remedy.AskPerson(
                         "n1 has no log; rejoin_by_clone is off: empty /data and run" + " `pgbaton standby clone`"));
     }
 
     @Test
-    void clonesThatDoNotHelpGetRarer() {
+    void backsOffAfterUnsuccessfulClones() {
         assertThat(Remedies.next(GONE, TriedRemedies.NOTHING, ALL)).isInstanceOf(Remedy.CloneAnew.class);
         TriedRemedies once = TriedRemedies.NOTHING.anotherClone();
         assertThat(Remedies.next(GONE, once, ago(4_000)))
@@ -66,19 +66,19 @@ class RemediesTest {
         }
         assertThat(Remedies.next(GONE, often, ago(3_599_000))).isInstanceOf(Remedy.Wait.class);
         assertThat(Remedies.next(GONE, often, ago(3_600_000))).isInstanceOf(Remedy.CloneAnew.class);
-        // under another term, or when an operator asks
+        // under another term, or at an operator's request
         assertThat(Remedies.next(GONE, often, ALL)).isInstanceOf(Remedy.CloneAnew.class);
     }
 
     @Test
-    void baseBackupsThatBrokeOffGetRarerTooAndLeaveARewindAsItWas() {
+    void backsOffAfterInterruptedBaseBackupsAndKeepsRewindHistory() {
         TriedRemedies broken = new TriedRemedies("diverged", 0).brokenClone().brokenClone();
         assertThat(broken).isEqualTo(new TriedRemedies("diverged", 2));
         assertThat(Remedies.next(GONE, broken, ago(59_000))).isInstanceOf(Remedy.Wait.class);
     }
 
     @Test
-    void anArchiveIsGivenAnHourBeforeItsLogCountsAsLost() {
+    void waitsOneHourForArchiveBeforeTreatingWalAsLost() {
         StandbyDiagnosis.Lost lost = (StandbyDiagnosis.Lost) GONE;
         assertThat(Remedies.next(new StandbyDiagnosis.InArchive(lost, 3_599_000), TriedRemedies.NOTHING, ALL))
                 .isInstanceOfSatisfying(Remedy.Wait.class, wait -> {
@@ -91,7 +91,7 @@ class RemediesTest {
     }
 
     @Test
-    void whatThePrimaryHasIsStreamedFromItAlsoWithoutTheRightToClone() {
+    void streamsMissingWalFromPrimaryEvenIfCloningIsDisabled() {
         assertThat(Remedies.next(
                         new StandbyDiagnosis.AtPrimary(new NodeId(1), "n2 has no log"),
                         TriedRemedies.NOTHING,
@@ -100,7 +100,7 @@ class RemediesTest {
     }
 
     @Test
-    void whatIsNotSettledIsWaitedFor() {
+    void waitsWhileDiagnosisIsInconclusive() {
         assertThat(Remedies.next(new StandbyDiagnosis.Unsettled("a restartpoint"), TriedRemedies.NOTHING, ALL))
                 .isEqualTo(new Remedy.Wait(0, "a restartpoint"));
     }

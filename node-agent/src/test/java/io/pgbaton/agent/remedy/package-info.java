@@ -1,5 +1,4 @@
-/// What is wrong with a node that does not stream, what has been tried against it, and what is tried next (rule
-/// R2). Values only.
+/// Tests of the choice of remedy for a standby that does not stream (rule R2).
 @NullMarked
 package io.pgbaton.agent.remedy;
 

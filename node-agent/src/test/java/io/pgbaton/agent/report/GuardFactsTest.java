@@ -24,7 +24,7 @@ class GuardFactsTest {
     }
 
     @Test
-    void eachLineIsToldOnceAndGoesWhenKafkaHasIt() throws IOException {
+    void reportsEachLineOnceAndDeletesItAfterAcknowledgement() throws IOException {
         GuardFacts facts = new GuardFacts(state, () -> allSent);
         assertThat(look(facts)).isEmpty();
         Files.writeString(state.resolve("facts"), "b:1 4 gave up term 4: so\nb:2 0 killed it\nb:3 ha");
@@ -42,7 +42,7 @@ class GuardFactsTest {
     }
 
     @Test
-    void anAgentThatDiedBeforeKafkaHadThemLeavesThemToTheNextAndLaterOnesWait() throws IOException {
+    void nextAgentResendsUnacknowledgedFactsBeforeNewOnes() throws IOException {
         Files.writeString(state.resolve("facts"), "b:1 4 gave up term 4: so\n");
         assertThat(look(new GuardFacts(state, () -> allSent))).hasSize(1);
         Files.writeString(state.resolve("facts"), "b:9 5 gave up term 5: so\n");

@@ -18,7 +18,7 @@ class ReportedStateTest {
     private Path state;
 
     @Test
-    void theNextAgentKnowsWhatWasTold() {
+    void nextAgentRecallsReportedState() {
         ReportedState told = new ReportedState(
                 ServerState.RUNNING, Set.of(Reason.WAL_DISK_FULL, Reason.STANDBY_DETACHED), Set.of("sub1", "sub2"));
 
@@ -28,7 +28,7 @@ class ReportedStateTest {
     }
 
     @Test
-    void nothingCountsAsToldBeforeTheFirstTimeAndWhenTheFileIsAnothers() throws IOException {
+    void recallsNothingIfFileIsMissingOrFromNewerVersion() throws IOException {
         assertThat(ReportedState.in(state).recall()).isEqualTo(ReportedState.NOTHING);
         ReportedState.in(state).keep(ReportedState.NOTHING);
         assertThat(ReportedState.in(state).recall()).isEqualTo(ReportedState.NOTHING);
@@ -37,7 +37,7 @@ class ReportedStateTest {
     }
 
     @Test
-    void aDirectoryThatCannotBeWrittenStopsNobody() {
+    void toleratesUnwritableDirectory() {
         ReportedState.in(state.resolve("missing")).keep(ReportedState.NOTHING);
 
         assertThat(ReportedState.in(state.resolve("missing")).lastKept()).isZero();

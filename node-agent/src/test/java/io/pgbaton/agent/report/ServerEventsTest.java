@@ -23,7 +23,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// One fact is one event, however often it is seen, and by however many agents in turn.
+/// Each fact produces one event, regardless of how often it is observed and across agent restarts.
 class ServerEventsTest {
 
     @TempDir
@@ -95,7 +95,7 @@ class ServerEventsTest {
     }
 
     @Test
-    void anAgentThatComesBackTellsNothingASecondTime() {
+    void restartedAgentDoesNotRepeatEvents() {
         refused = Optional.of(new WriteProbe.Refused("58030", "could not write"));
         assertThat(look(agent(), primary()))
                 .containsExactly("server_up the server runs as PRIMARY", "server_degraded could not write");
@@ -106,7 +106,7 @@ class ServerEventsTest {
     }
 
     @Test
-    void aServerThatWasNotSeenDownDoesNotComeBack() {
+    void reportsServerUpOnlyAfterServerWasDown() {
         ServerEvents serverEvents = agent();
         look(serverEvents, primary());
         Observation starting = new Observation(ServerState.STARTING, Role.PRIMARY, null, null, null);
@@ -119,7 +119,7 @@ class ServerEventsTest {
     }
 
     @Test
-    void aTroubleThatComesAndGoesIsOneUntilItHasBeenOverForAWhile() {
+    void reportsFlappingProblemOnceUntilItStaysResolved() {
         ServerEvents serverEvents = agent();
         look(serverEvents, primary());
         for (int time = 0; time < 5; time++) {
@@ -136,7 +136,7 @@ class ServerEventsTest {
     }
 
     @Test
-    void aSecondAgentTellsNothingOfItsServerUntilItSpeaksForTheNode() throws Exception {
+    void secondAgentReportsNothingUntilItIsActive() throws Exception {
         look(agent(), primary());
         heeded = false;
         refused = Optional.of(new WriteProbe.Refused("58030", "could not write"));
@@ -157,7 +157,7 @@ class ServerEventsTest {
     }
 
     @Test
-    void onlyNodesOfTheClusterAreChildNodes() {
+    void reportsOnlyClusterMembersAsChildNodes() {
         ServerEvents serverEvents = agent();
         look(serverEvents, primary("n2:streaming"));
 
@@ -180,7 +180,7 @@ class ServerEventsTest {
     }
 
     @Test
-    void aChildNodeIsToldWithItsIdAndNotMissedOnceItIsTakenOut() {
+    void reportsChildNodeIdAndIgnoresUnregisteredNode() {
         ServerEvents serverEvents = agent();
         look(serverEvents, primary("n2:streaming", "n3:streaming"));
 
@@ -192,7 +192,7 @@ class ServerEventsTest {
     }
 
     @Test
-    void whatTheGuardDidIsTold() throws Exception {
+    void reportsGuardActions() throws Exception {
         Files.writeString(state.resolve("facts"), "b:1 0 killed the server (pid 9): it was writable without a lease\n");
 
         assertThat(look(agent(), crashed()))
@@ -200,7 +200,7 @@ class ServerEventsTest {
     }
 
     @Test
-    void aSlotThatNobodyUsesIsToldOnceWithItsBytesAndWhatToRun() {
+    void reportsUnusedSlotOnceWithSizeAndRemedy() {
         ServerEvents serverEvents = agent();
         look(serverEvents, primary());
         unused = Map.of("sub1", 48L << 20);

@@ -1,4 +1,4 @@
-/// Reports what was seen: heartbeats, and one event for each change, also over a restart of the agent.
+/// Tests of heartbeats and of the events for state changes, including across agent restarts.
 @NullMarked
 package io.pgbaton.agent.report;
 

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/// What pgBackRest 2.45 and Barman 3.4 write, shortened.
+/// Uses abridged output of pgBackRest 2.45 and Barman 3.4.
 class BackupToolTest {
 
     private static final Path INTO = Path.of("/data.pgbaton-clone/restored");
@@ -42,7 +42,7 @@ class BackupToolTest {
     }
 
     @Test
-    void pgBackRestsLatestBackupIsRestoredAsAStandby() throws IOException {
+    void restoresLatestPgBackRestBackupAsStandby() throws IOException {
         BackupTool pgBackRest = tool(Tool.PGBACKREST);
 
         Backup backup = pgBackRest.latest(_ -> PGBACKREST);
@@ -71,7 +71,7 @@ class BackupToolTest {
     }
 
     @Test
-    void barmansLatestBackupIsRestoredAsAStandby() throws IOException {
+    void restoresLatestBarmanBackupAsStandby() throws IOException {
         BackupTool barman = tool(Tool.BARMAN);
 
         Backup backup = barman.latest(_ -> BARMAN);
@@ -86,7 +86,7 @@ class BackupToolTest {
     }
 
     @Test
-    void withoutABackupTheToolsOwnWordsAreKept() {
+    void passesOnToolsErrorMessageIfThereIsNoBackup() {
         assertThatThrownBy(() -> tool(Tool.PGBACKREST)
                         .latest(_ -> "[{\"backup\":[],\"status\":{\"code\":1,\"message\":\"missing stanza path\"}}]"))
                 .isInstanceOf(IOException.class)

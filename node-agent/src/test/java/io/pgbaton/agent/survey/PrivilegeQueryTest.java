@@ -22,7 +22,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 
-/// What a role may do, asked of a real server.
+/// Queries the privileges of a role on a real server.
 @RealPostgres
 class PrivilegeQueryTest {
 
@@ -35,13 +35,13 @@ class PrivilegeQueryTest {
     }
 
     @Test
-    void aSuperuserLacksNothing(PostgresServer server) throws SQLException {
+    void superuserLacksNothing(PostgresServer server) throws SQLException {
         assertThat(ask(server, "postgres", Optional.empty()))
                 .isEqualTo(new PrivilegeQuery.Rights("postgres", true, Set.of()));
     }
 
     @Test
-    void anyoneElseLacksAllAndStreamingOnlyIfItIsTheOneThatStreams(PostgresServer server) throws SQLException {
+    void plainRoleLacksAllButNeedsReplicationOnlyIfItStreams(PostgresServer server) throws SQLException {
         server.execute("CREATE ROLE nobody_much LOGIN");
 
         assertThat(ask(server, "nobody_much", Optional.empty()).lacking())
@@ -54,10 +54,10 @@ class PrivilegeQueryTest {
         return PostgresBinaries.find().majorVersion() >= 15;
     }
 
-    /// Each finding's own remedy is a grant that the server understands, and that is enough.
+    /// The GRANT statement that each finding suggests must be valid and sufficient.
     @Test
     @EnabledIf("hasGrantsForParameters")
-    void withTheGrantsThatAreProposedNothingIsLacking(PostgresServer server) throws SQLException {
+    void suggestedGrantsAreSufficient(PostgresServer server) throws SQLException {
         server.execute("CREATE ROLE granted LOGIN");
         List<String> grants = EnumSet.allOf(RequiredPrivilege.class).stream()
                 .map(right -> right.grantTo("granted"))
@@ -67,9 +67,10 @@ class PrivilegeQueryTest {
         assertThat(ask(server, "granted", Optional.empty()).lacking()).isEmpty();
     }
 
-    /// A session of pgbaton's can write whatever the server says: it must not hide that from the survey.
+    /// pgbaton's own sessions override `default_transaction_read_only`. The override must not hide the server's
+    /// setting.
     @Test
-    void aServerOnWhichClientsCannotWriteIsFoundSo(PostgresServer server) throws SQLException {
+    void detectsReadOnlyServer(PostgresServer server) throws SQLException {
         server.execute("ALTER SYSTEM SET default_transaction_read_only = on");
         server.execute("SELECT pg_reload_conf()");
         try {
@@ -92,7 +93,7 @@ class PrivilegeQueryTest {
     }
 
     @Test
-    void theSettingsOfTheServerAreRead(PostgresServer server) throws SQLException {
+    void readsServerSettings(PostgresServer server) throws SQLException {
         try (Connection connection = DriverManager.getConnection(server.jdbcUrl())) {
             AdoptionFacts.Server found = ServerQuery.ask(connection, new AdoptionFacts.Launch("", List.of(), null));
 

@@ -9,7 +9,7 @@ class ClusterSecretTest {
     private static final ClusterSecret SECRET = new ClusterSecret("what the agents share");
 
     @Test
-    void onlyWhoKnowsTheSecretSignsAndOnlyForWhatWasSigned() {
+    void verifiesOnlyMatchingSecretPathAndBody() {
         String signature = SECRET.sign("/path", "body");
         assertThat(SECRET.verifies(signature, "/path", "body")).isTrue();
         assertThat(SECRET.verifies(signature, "/path", "bod")).isFalse();
@@ -20,7 +20,7 @@ class ClusterSecretTest {
     }
 
     @Test
-    void itIsNeverShown() {
+    void toStringHidesSecret() {
         assertThat(SECRET).hasToString("(set)");
         assertThat(new ClusterSecret("")).hasToString("(not set)").matches(none -> !none.isSet());
     }

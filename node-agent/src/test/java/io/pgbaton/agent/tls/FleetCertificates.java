@@ -18,19 +18,20 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 
-/// A fleet's authority, and the credentials that it issued, each in a folder below `folder`.
+/// A fleet's CA and the credentials that it issued, each in its own subdirectory.
 public record FleetCertificates(Path folder, Authority authority) {
 
     private static final Duration A_DAY = Duration.ofDays(1);
 
-    /// The authority is a year old.
+    /// Creates a CA that is one year old.
     public static FleetCertificates in(Path folder, String fleet) {
         AuthorityFolder files = new AuthorityFolder(folder.resolve("authority"));
         Authority.create(files, fleet, () -> Instant.now().minus(Duration.ofDays(365)));
         return new FleetCertificates(folder, Authority.open(files, InstantSource.system()));
     }
 
-    /// With a certificate for a day, which ends so long from now; it ended where that is negative.
+    /// Issues a one-day certificate that expires after `remaining`. A negative duration gives an expired
+    /// certificate.
     public CredentialsFolder of(Identity identity, Duration left) {
         Authority then = Authority.open(
                 authority.folder(), () -> Instant.now().plus(left).minus(A_DAY));
@@ -55,7 +56,7 @@ public record FleetCertificates(Path folder, Authority authority) {
         return new FleetTls(new LiveCredentials(node(cluster, node)));
     }
 
-    /// `known` learns of it.
+    /// Revokes a certificate and copies the revocation list to `verifier`.
     public void revoke(CredentialsFolder one, CredentialsFolder known) throws IOException {
         authority.revoke(
                 List.of(PemFile.certificates(one.certificate()).getFirst().getSerialNumber()));

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// On a file system of its own.
+/// Runs on a dedicated tmpfs.
 class StorageCheckTest {
 
     @TempDir
@@ -36,12 +36,12 @@ class StorageCheckTest {
     }
 
     @Test
-    void aSoundDiskIsNoTrouble() {
+    void healthyDiskHasNoProblem() {
         assertThat(new StorageCheck(directory).look()).isEmpty();
     }
 
     @Test
-    void noRoomForAnotherSegmentIsToldWithTheBytesLeft() throws Exception {
+    void reportsFreeSpaceIfNextSegmentDoesNotFit() throws Exception {
         Files.write(directory.resolve("pg_wal/filler"), new byte[20 << 20]);
         assertThat(new StorageCheck(directory).look()).hasValueSatisfying(trouble -> {
             assertThat(trouble.reason()).isEqualTo(Reason.WAL_DISK_FULL);
@@ -50,7 +50,7 @@ class StorageCheckTest {
     }
 
     @Test
-    void aReadOnlyMountIsTold() throws Exception {
+    void reportsReadOnlyMount() throws Exception {
         assertThat(mount("-o", "remount,ro", directory.toString())).isTrue();
         assertThat(new StorageCheck(directory).look())
                 .hasValueSatisfying(trouble -> assertThat(trouble.reason()).isEqualTo(Reason.READ_ONLY_FILE_SYSTEM));

@@ -38,21 +38,21 @@ class TroubleDetectorTest {
             _ -> state));
 
     @Test
-    void aCrashOnAFullDiskIsTheDisksFault() {
+    void attributesCrashToFullDisk() {
         assertThat(reason(down(ServerState.CRASHED), 0)).contains(Reason.SERVER_CRASHED);
         storage = Optional.of(FULL);
         assertThat(reason(down(ServerState.CRASHED), 1)).contains(Reason.WAL_DISK_FULL);
     }
 
     @Test
-    void aHungServerWhoseCommitsStoppedFirstHasAStalledDisk() {
+    void attributesHangToStorageIfCommitsStalledFirst() {
         assertThat(reason(down(ServerState.HUNG), 0)).contains(Reason.SERVER_HUNG);
         stalled = true;
         assertThat(reason(down(ServerState.HUNG), 1)).contains(Reason.STORAGE_STALLED);
     }
 
     @Test
-    void aFullServerIsNotDead() {
+    void distinguishesConnectionLimitFromRejectedLogin() {
         refusal = Optional.of(new StatusProbe.TurnedAway("53300", "sorry, too many clients already"));
         assertThat(reason(running(Role.PRIMARY, null, 0), 0)).contains(Reason.TOO_MANY_CONNECTIONS);
         refusal = Optional.of(new StatusProbe.TurnedAway("28P01", "password authentication failed"));
@@ -64,7 +64,7 @@ class TroubleDetectorTest {
     }
 
     @Test
-    void aWriteThatIsRefusedHasTheDisksLookedAtAtOnce() {
+    void checksDisksImmediatelyAfterFailedWrite() {
         assertThat(reason(running(Role.PRIMARY, null, 0), 0)).isEmpty();
         refused = Optional.of(new WriteProbe.Refused("58030", "could not write to file"));
         assertThat(reason(running(Role.PRIMARY, null, 0), 1)).contains(Reason.WRITE_REFUSED);
@@ -73,14 +73,14 @@ class TroubleDetectorTest {
     }
 
     @Test
-    void aPrimaryWhoseClientsCanOnlyReadIsToldAndAStandbyIsNot() {
+    void reportsReadOnlyPrimaryButNotStandby() {
         readOnly = true;
         assertThat(reason(running(Role.STANDBY, "streaming", 0), 0)).isEmpty();
         assertThat(reason(running(Role.PRIMARY, null, 0), 1)).contains(Reason.WRITE_REFUSED);
     }
 
     @Test
-    void aStateDirectoryThatCannotBeWrittenIsATroubleOfAServerThatIsWell() {
+    void reportsUnwritableStateDirectoryIfServerIsHealthy() {
         state = Optional.of("no space left");
         assertThat(reason(running(Role.PRIMARY, null, 0), 0)).contains(Reason.STATE_NOT_WRITABLE);
         storage = Optional.of(FULL);
@@ -88,7 +88,7 @@ class TroubleDetectorTest {
     }
 
     @Test
-    void aLongRecoveryIsToldAndWaitedFor() {
+    void reportsLongCrashRecovery() {
         assertThat(reason(down(ServerState.STARTING), 5)).isEmpty();
         assertThat(reason(down(ServerState.STARTING), 5 + TroubleDetector.STARTING_MILLIS))
                 .contains(Reason.IN_CRASH_RECOVERY);
@@ -97,7 +97,7 @@ class TroubleDetectorTest {
     }
 
     @Test
-    void aStandbyThatComesNoFurtherIsStalledAndOneThatLacksNothingIsNot() {
+    void reportsStallOnlyIfLaggingStandbyMakesNoProgress() {
         assertThat(reason(running(Role.STANDBY, "streaming", 4_096), 0)).isEmpty();
         assertThat(reason(running(Role.STANDBY, "streaming", 8_192), ReplicationStall.PATIENCE_MILLIS))
                 .contains(Reason.REPLICATION_STALLED);
@@ -108,7 +108,7 @@ class TroubleDetectorTest {
     }
 
     @Test
-    void aStandbyThatHasLessThanItsPrimaryIsToldAtOnce() {
+    void reportsLowStandbySettingsImmediately() {
         String low = "max_connections is 100 here, and 120 on its primary";
         Observation seen = running(
                 Role.STANDBY,
@@ -120,7 +120,7 @@ class TroubleDetectorTest {
     }
 
     @Test
-    void aStandbyThatIsToFollowSomebodyAndDoesNotIsDetached() {
+    void reportsDetachedStandbyAfterDelay() {
         assertThat(reason(running(Role.STANDBY, null, 0), 0)).isEmpty();
         assertThat(reason(running(Role.STANDBY, null, 0), TroubleDetector.DETACHED_MILLIS))
                 .contains(Reason.STANDBY_DETACHED);

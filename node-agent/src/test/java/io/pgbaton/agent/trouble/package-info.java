@@ -1,4 +1,4 @@
-/// Finds out why a server is not well, and says what to do about it.
+/// Tests of the diagnosis of unhealthy servers.
 @NullMarked
 package io.pgbaton.agent.trouble;
 

@@ -6,11 +6,11 @@ import io.pgbaton.agent.lease.LeaseRules;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/// The rehearsal comes by every move and step of a failover.
+/// The warm-up must execute every action and step of a failover.
 class FailoverWarmUpTest {
 
     @Test
-    void everyStepOfAFailoverIsTaken() {
+    void coversEveryFailoverStep() {
         assertThat(FailoverWarmUp.play(LeaseRules.of(Duration.ofSeconds(3), Duration.ofMillis(500))))
                 .contains("Fence", "Freeze", "Promote", "Follow", "Rejoin")
                 .containsSubsequence("FetchTail", "Accept", "Claim", "Arm", "Call", "Await", "Done");

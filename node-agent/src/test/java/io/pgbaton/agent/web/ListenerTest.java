@@ -15,7 +15,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/// The bounds on what clients can make an agent hold, as a client meets them.
+/// Tests the listener's limits on client resource usage, from the client's side.
 class ListenerTest {
 
     private static final String ANSWERED = "HTTP/1.1 200";
@@ -31,7 +31,7 @@ class ListenerTest {
     }
 
     @Test
-    void headersOfMoreThanEightKilobytesAreRefused() throws IOException {
+    void rejectsHeadersOverEightKilobytes() throws IOException {
         try (Listener listener = listener()) {
             assertThat(ask(connect(listener), 8_000)).startsWith(ANSWERED);
             assertThat(ask(connect(listener), 8_200)).startsWith("HTTP/1.1 431");
@@ -39,7 +39,7 @@ class ListenerTest {
     }
 
     @Test
-    void noMoreThanSixtyFourConnectionsAreKeptAndANewOneGetsIn() throws IOException {
+    void keepsAtMost64ConnectionsAndAcceptsNewOnes() throws IOException {
         try (Listener listener = listener()) {
             for (int client = 0; client < 100; client++) {
                 assertThat(ask(connect(listener), 1)).startsWith(ANSWERED);
@@ -78,7 +78,8 @@ class ListenerTest {
         return client;
     }
 
-    /// The head of the answer to a request with so long a header; empty when the listener has hung up.
+    /// Sends a request with a header of the given size and returns the response head, or an empty string if the
+    /// listener closed the connection.
     private static String ask(Socket client, int headerBytes) throws IOException {
         String request = "HEAD / HTTP/1.1\r\nHost: localhost\r\nX-Long: " + "x".repeat(headerBytes) + "\r\n\r\n";
         try {

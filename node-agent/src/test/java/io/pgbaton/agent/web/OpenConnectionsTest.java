@@ -11,9 +11,9 @@ import org.junit.jupiter.api.Test;
 
 class OpenConnectionsTest {
 
-    /// Two a second would keep a crowd's places otherwise.
+    /// Otherwise, two new connections per second would be enough to keep every slot occupied.
     @Test
-    void allWhoseTimeIsOverGoAtOnce() {
+    void closesAllOverdueConnectionsAtOnce() {
         OpenConnections connections = new OpenConnections(10);
         List<Channel> crowd = Stream.<Channel>generate(EmbeddedChannel::new)
                 .limit(5)

@@ -78,7 +78,7 @@ class RejoinReportTest {
     }
 
     @Test
-    void aRewindIsReportedOnceAfterRestartsWhicheverWayTheNodeReturns() {
+    void reportsRewindOnceAcrossRestarts() {
         rewind(FIRST);
         RejoinReport report = restarted();
         report.arrived(STANDBY);
@@ -90,7 +90,7 @@ class RejoinReportTest {
     }
 
     @Test
-    void aLateRejoinCommandDoesNotContradictAReportedRewind() {
+    void lateRejoinCommandDoesNotContradictReportedRewind() {
         rewind(FIRST);
         RejoinReport report = restarted();
         report.arrived(STANDBY);
@@ -101,7 +101,7 @@ class RejoinReportTest {
     }
 
     @Test
-    void anEventThatKafkaDidNotAcknowledgeIsRepeatedAfterARestart() {
+    void repeatsUnacknowledgedEventAfterRestart() {
         rewind(FIRST);
         kafkaAvailable = false;
         restarted().rejoined(STANDBY, "");
@@ -113,7 +113,7 @@ class RejoinReportTest {
     }
 
     @Test
-    void aSecondFailoverAddsItsDiscardToTheFirst() {
+    void addsDiscardOfSecondFailoverToFirst() {
         rewind(FIRST);
         rewind(SECOND);
         restarted().rejoined(STANDBY, "");
@@ -125,7 +125,7 @@ class RejoinReportTest {
     }
 
     @Test
-    void aCloneAfterAFailedRewindCountsTheDiscardOnce() {
+    void countsDiscardOnceWhenCloneFollowsFailedRewind() {
         rewind(FIRST);
         restarted().plan(FIRST);
         restarted().started(new Rebuild(Method.CLONE, "pg_rewind failed", ""));
@@ -135,7 +135,7 @@ class RejoinReportTest {
     }
 
     @Test
-    void aRewindThatNeverChangedTheDataDirectoryIsNotReported() {
+    void doesNotReportRewindThatChangedNothing() {
         RejoinReport report = restarted();
         report.plan(FIRST);
         report.started(Rebuild.REWIND);
@@ -147,7 +147,7 @@ class RejoinReportTest {
     }
 
     @Test
-    void aCloneOfAServerThatCouldNotBeComparedReportsAnUnknownDiscard() {
+    void reportsUnknownDiscardIfServerCouldNotBeCompared() {
         restarted().started(new Rebuild(Method.CLONE, "the server does not start", ""));
         restarted().rejoined(STANDBY, "");
 
@@ -156,7 +156,7 @@ class RejoinReportTest {
     }
 
     @Test
-    void aRequestedCloneIsReportedAfterARestartAndIsNoRejoin() {
+    void reportsRequestedCloneAsCloneAfterRestart() {
         restarted().started(Rebuild.NONE);
         restarted().cloned("a base backup from n2");
         restarted().arrived(STANDBY);
@@ -166,7 +166,7 @@ class RejoinReportTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "{", "{}", "null"})
-    void aDamagedFileIsReportedAsUnknown(String content) throws IOException {
+    void reportsDamagedFileAsUnknown(String content) throws IOException {
         Files.writeString(state.resolve("rejoin"), content);
         restarted().rejoined(STANDBY, "");
 
@@ -175,14 +175,14 @@ class RejoinReportTest {
     }
 
     @Test
-    void aKnownRewindWithoutAFileIsReportedAsUnknown() {
+    void reportsKnownRewindWithoutFileAsUnknown() {
         new RejoinReport(state, true, events, RejoinReportTest::examine).rejoined(STANDBY, "");
 
         assertThat(onlyEvent().details()).contains("rewound: the amount of discarded WAL is unknown");
     }
 
     @Test
-    void aFileThatCannotBeWrittenDoesNotBlockTheReport() {
+    void reportsEvenIfFileCannotBeWritten() {
         RejoinReport report = new RejoinReport(state.resolve("gone"), false, events, RejoinReportTest::examine);
         report.plan(FIRST);
         report.started(Rebuild.REWIND);
@@ -192,7 +192,7 @@ class RejoinReportTest {
     }
 
     @Test
-    void aRejoinWithoutARebuildNeededNoRewind() {
+    void reportsThatNoRewindWasNeeded() {
         restarted().rejoined(STANDBY, "");
 
         assertThat(onlyEvent().details()).isEqualTo(STANDBY + ", no rewind was needed");

@@ -17,7 +17,7 @@ class PreservedFilesTest {
     Path root;
 
     @Test
-    void certificatesIncludedFilesAndLinksAreItsOwnAgain() throws IOException {
+    void restoresCertificatesIncludedFilesAndSymlinks() throws IOException {
         Path data = server("data", "mine");
         Files.createSymbolicLink(data.resolve("linked.conf"), root.resolve("elsewhere.conf"));
         Files.setPosixFilePermissions(data.resolve("server.key"), PosixFilePermissions.fromString("rw-------"));
@@ -41,7 +41,7 @@ class PreservedFilesTest {
     }
 
     @Test
-    void rulesAndSettingsThatAreIncludedAreItsOwnWhateverTheirNames() throws IOException {
+    void restoresIncludedFilesWithPgPrefix() throws IOException {
         Path data = server("data", "mine");
         Files.createDirectories(root.resolve("state"));
         write(data.resolve("pg_hba_local.conf"), "mine");
@@ -59,9 +59,9 @@ class PreservedFilesTest {
         assertThat(other.resolve("pg_upgrade_output.d")).doesNotExist();
     }
 
-    /// What lies in the directory after that is half another server's.
+    /// After the first save, the data directory may contain files of the other server.
     @Test
-    void whatWasKeptIsNotKeptAgainBeforeItIsForgotten() throws IOException {
+    void doesNotOverwriteSavedFilesUntilDiscarded() throws IOException {
         Path data = server("data", "mine");
         Files.createDirectories(root.resolve("state"));
         new PreservedFiles(data, root.resolve("state")).keep();
@@ -81,7 +81,7 @@ class PreservedFilesTest {
     }
 
     @Test
-    void anArchiveAmongThemIsNamedBeforeAnythingIsCopied() throws IOException {
+    void reportsOversizedDirectoryBeforeCopying() throws IOException {
         Path data = server("data", "mine");
         Files.createDirectories(root.resolve("state"));
         PreservedFiles own = new PreservedFiles(data, root.resolve("state"));
@@ -98,7 +98,7 @@ class PreservedFilesTest {
     }
 
     @Test
-    void logsAndCoreDumpsAreLeftBehind() throws IOException {
+    void skipsServerLogsAndCoreDumps() throws IOException {
         Path data = server("data", "mine");
         Files.createDirectories(root.resolve("state"));
         write(data.resolve("current_logfiles"), "csvlog logs/monday.csv\n");

@@ -1,4 +1,4 @@
-/// The files of a data directory, `pg_wal` excepted.
+/// Tests of access to the files in a data directory, other than `pg_wal`.
 @NullMarked
 package io.pgbaton.agent.postgres.files;
 

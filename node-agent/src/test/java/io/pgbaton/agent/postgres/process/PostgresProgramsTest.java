@@ -11,9 +11,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 class PostgresProgramsTest {
 
-    /// An upgrade of the host may install the next version beside the one that the server has.
+    /// A host upgrade may install a newer major version next to the one that the server uses.
     @Test
-    void ofSeveralVersionsTheServersOwnIsCalledAndWithoutAServerTheNewest(@TempDir Path installed) throws IOException {
+    void prefersServersVersionAndFallsBackToNewest(@TempDir Path installed) throws IOException {
         for (String version : new String[] {"9.6", "17", "18"}) {
             Path program = Files.createDirectories(installed.resolve(version).resolve("bin"))
                     .resolve("pg_ctl");

@@ -13,9 +13,10 @@ import org.junit.jupiter.api.Test;
 
 class ServerProcessesTest {
 
-    /// A term is given back when nobody is left: whoever is not found would write on beside the next primary.
+    /// A term is released when no server process is left. A process that is missed could keep writing alongside the
+    /// next primary.
     @Test
-    void aServerWhoseDirectoryWasRenamedUnderItIsFoundAndEnded() throws IOException {
+    void findsAndKillsServerWhoseDirectoryWasRenamed() throws IOException {
         Path folder = Folders.temporary("renamed");
         try (PostgresServer server = PostgresServer.in(folder)) {
             server.initdb();
@@ -28,7 +29,7 @@ class ServerProcessesTest {
             Files.move(data, aside);
             assertThat(processes.postmaster().orElseThrow().pid()).isEqualTo(postmaster);
             assertThat(processes.isOne(postmaster)).isTrue();
-            // somebody restores a backup where it was
+            // an operator restores a backup to the old path
             Files.createDirectory(data);
             assertThat(processes.anyAlive()).isTrue();
             assertThat(processes.kill(Duration.ofSeconds(60))).isTrue();

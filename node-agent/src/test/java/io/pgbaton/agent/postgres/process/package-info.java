@@ -1,4 +1,4 @@
-/// The processes of the server, and PostgreSQL's programs, each with a deadline.
+/// Tests of server process handling and of running PostgreSQL programs with a timeout.
 @NullMarked
 package io.pgbaton.agent.postgres.process;
 

@@ -10,7 +10,7 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/// Speaks as PostgreSQL does as far as the question for a password, and keeps what it is told.
+/// Implements the PostgreSQL protocol up to the password request, and records what the client sends after it.
 public final class FalseServer implements AutoCloseable {
 
     public static final int CLEAR_TEXT = 3;
@@ -33,12 +33,12 @@ public final class FalseServer implements AutoCloseable {
         return socket.getLocalPort();
     }
 
-    /// How often it asked for a password.
+    /// Returns the number of password requests sent.
     public int asked() {
         return asked.get();
     }
 
-    /// All that came after its question.
+    /// Returns everything received after a password request.
     public synchronized String told() {
         return told.toString(StandardCharsets.ISO_8859_1);
     }
@@ -48,7 +48,7 @@ public final class FalseServer implements AutoCloseable {
             try (Socket client = socket.accept()) {
                 answer(new DataInputStream(client.getInputStream()), new DataOutputStream(client.getOutputStream()));
             } catch (IOException e) {
-                // the next one
+                // continue with the next client
             }
         }
     }

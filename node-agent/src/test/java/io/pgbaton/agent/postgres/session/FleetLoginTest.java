@@ -29,7 +29,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/// How an agent with credentials logs in at the server of another node, which has a certificate of the same fleet.
+/// Tests how an agent with credentials authenticates to another node's server, which has a certificate of the same
+/// fleet.
 class FleetLoginTest {
 
     private static final Duration PATIENCE = Duration.ofSeconds(20);
@@ -99,14 +100,14 @@ class FleetLoginTest {
     }
 
     @Test
-    void itProvesItselfAndIsSureOfTheServer() throws Exception {
+    void authenticatesAndVerifiesServer() throws Exception {
         AgentConfig config = config();
         assertThat(login(config, "localhost")).isEqualTo("pgbaton true");
         assertThatThrownBy(() -> login(config, "127.0.0.1"))
-                .as("the certificate is of localhost")
+                .as("the certificate is valid only for localhost")
                 .hasMessageContaining("127.0.0.1");
 
-        assertThat(psql(config)).as("and so do PostgreSQL's own programs").isEqualTo("pgbaton");
+        assertThat(psql(config)).as("PostgreSQL client programs use the same settings").isEqualTo("pgbaton");
     }
 
     private static String psql(AgentConfig config) {
@@ -121,7 +122,7 @@ class FleetLoginTest {
     }
 
     @Test
-    void aServerWhoseCertificateWasRevokedIsNotBelieved() throws Exception {
+    void rejectsServerWithRevokedCertificate() throws Exception {
         AgentConfig config = config();
         Path lists = FLEET.authority().folder().revoked();
         byte[] before = Files.readAllBytes(lists);
@@ -136,19 +137,19 @@ class FleetLoginTest {
     }
 
     @Test
-    void whatIsSaidOfTlsCounts() throws IOException {
+    void explicitTlsSettingsTakePrecedence() throws IOException {
         assertThat(at(config("peer_sslmode = disable"), "db1"))
                 .isEqualTo(Conninfo.parse(
                         "host=db1 port=" + SERVER.port() + " user=pgbaton dbname=postgres sslmode=disable"));
         Conninfo ofOthers = at(config("peer_sslrootcert = /etc/ca.crt"), "db1");
         assertThat(ofOthers.get("sslmode")).contains("verify-full");
         assertThat(ofOthers.get("sslcert")).isEmpty();
-        // its own server is beside it
+        // the connection to the local server is not affected
         assertThat(config().node().conninfo().get("sslmode")).isEmpty();
     }
 
     @Test
-    void whoHasNoTlsIsToldWhereItComesFrom() throws IOException {
+    void explainsHowToEnableTlsOnServerWithoutIt() throws IOException {
         try (PostgresServer plain = PostgresServer.running()) {
             AgentConfig config = config();
             assertThatThrownBy(() -> Sessions.of(config)

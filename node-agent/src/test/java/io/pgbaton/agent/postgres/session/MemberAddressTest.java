@@ -31,7 +31,7 @@ class MemberAddressTest {
     }
 
     @Test
-    void ofWhatTheBusSaysOnlyHostAndPortCount() {
+    void takesOnlyHostAndPortFromView() {
         Optional<Conninfo> there = MemberAddress.of(member(
                         2,
                         "host=db2 port=5433 user=other dbname=x password=p sslmode=disable sslrootcert=/x passfile=/x"
@@ -59,7 +59,7 @@ class MemberAddressTest {
                 "just words",
                 ""
             })
-    void oneWithoutUsableHostAndPortIsInNobodysWay(String forged) {
+    void ignoresMemberWithoutUsableHostAndPort(String forged) {
         ClusterView view = new ClusterView(
                 new ClusterId("orders"),
                 1,

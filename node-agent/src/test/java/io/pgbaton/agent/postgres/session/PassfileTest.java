@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 class PassfileTest {
 
     @Test
-    void thePasswordFileIsReadLikeLibpqReadsIt(@TempDir Path directory) throws IOException {
+    void readsPasswordFileLikeLibpq(@TempDir Path directory) throws IOException {
         Path file = Files.writeString(directory.resolve("pgpass"), """
                 # comment
                 other:*:*:repmgr:wrong
@@ -30,6 +30,6 @@ class PassfileTest {
         assertThat(Passfile.lookUp(directory.resolve("none"), first, "x")).isEmpty();
 
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r-----"));
-        assertThat(Passfile.lookUp(file, first, "x")).as("others can read it").isEmpty();
+        assertThat(Passfile.lookUp(file, first, "x")).as("the file is readable by other users").isEmpty();
     }
 }

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Whoever answers as a server and asks for the password itself, or for what stands for it, gets nothing.
+/// A server that requests a cleartext or MD5 password receives nothing.
 class PasswordSecrecyTest {
 
     private static final Duration PATIENCE = Duration.ofSeconds(20);
@@ -43,7 +43,7 @@ class PasswordSecrecyTest {
 
     @ParameterizedTest
     @ValueSource(ints = {FalseServer.CLEAR_TEXT, FalseServer.MD5})
-    void theAgentTellsNoPassword(int method) throws IOException {
+    void agentRefusesCleartextAndMd5Authentication(int method) throws IOException {
         try (FalseServer server = new FalseServer(method)) {
             Sessions sessions = new Sessions(Optional.of(passfile));
 
@@ -58,9 +58,9 @@ class PasswordSecrecyTest {
         }
     }
 
-    /// For a site whose servers ask so.
+    /// For sites whose servers require another authentication method.
     @Test
-    void whoAllowsAnotherMethodHasIt() throws IOException {
+    void requireAuthAllowsAnotherMethod() throws IOException {
         try (FalseServer server = new FalseServer(FalseServer.CLEAR_TEXT)) {
             assertThatThrownBy(() -> new Sessions(Optional.of(passfile))
                             .open(conninfo(server).with("require_auth", "password"), Duration.ofSeconds(1)))
@@ -72,14 +72,14 @@ class PasswordSecrecyTest {
         }
     }
 
-    static boolean canBeTold() {
+    static boolean supportsRequireAuth() {
         return PostgresBinaries.find().majorVersion() >= 16;
     }
 
     @ParameterizedTest
-    @EnabledIf("canBeTold")
+    @EnabledIf("supportsRequireAuth")
     @ValueSource(ints = {FalseServer.CLEAR_TEXT, FalseServer.MD5})
-    void neitherDoPostgresqlsOwnPrograms(int method) throws IOException {
+    void clientProgramsRefuseCleartextAndMd5Authentication(int method) throws IOException {
         try (FalseServer server = new FalseServer(method)) {
             PostgresBinaries binaries = PostgresBinaries.find();
             String written = conninfo(server).writtenForLibpq(binaries.majorVersion());

@@ -19,7 +19,7 @@ class PingTest {
     private static final byte[] REFUSES = {'E', 0, 0, 0, 60, 'S', 'F', 'A', 'T'};
 
     @Test
-    void whoeverAnswersLives() throws IOException {
+    void anyResponseMeansServerIsAlive() throws IOException {
         assertThat(answer(REFUSES)).isEqualTo(Ping.Answer.LIVES);
         assertThat(answer(LETS_IN)).isEqualTo(Ping.Answer.LIVES);
         assertThat(answer(ASKS_FOR_SCRAM)).isEqualTo(Ping.Answer.LIVES);
@@ -27,12 +27,12 @@ class PingTest {
     }
 
     @Test
-    void whoTakesTheQuestionAndSaysNothingIsSilent() throws IOException {
+    void reportsServerThatAcceptsButDoesNotRespond() throws IOException {
         assertThat(answer(new byte[0])).isEqualTo(Ping.Answer.SILENT);
     }
 
     @Test
-    void whereNobodyListensThereIsNobody() throws IOException {
+    void reportsClosedPort() throws IOException {
         InetSocketAddress closed;
         try (ServerSocket free = listening()) {
             closed = address(free);
@@ -50,10 +50,10 @@ class PingTest {
                         asked.getOutputStream().flush();
                     }
                     while (asked.getInputStream().read() >= 0) {
-                        // until the other end hangs up
+                        // wait until the client disconnects
                     }
                 } catch (IOException e) {
-                    // the test is over
+                    // the test has finished
                 }
             });
             Duration patience = answer.length > 0 ? Duration.ofSeconds(10) : Duration.ofMillis(300);

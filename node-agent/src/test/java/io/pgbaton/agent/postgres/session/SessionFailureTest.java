@@ -19,7 +19,7 @@ import org.postgresql.util.ServerErrorMessage;
 class SessionFailureTest {
 
     @Test
-    void everyErrorThatTheServerSaysIsAnAnswer() {
+    void classifiesEveryServerErrorAsAnswered() {
         for (String state : new String[] {"57014", "55P03", "25006", "22003", "42883", "XX000", "53300", "28P01"}) {
             SQLException said = new PSQLException(new ServerErrorMessage("SFATAL\0C" + state + "\0Mno\0"));
             assertThat(SessionFailure.of(said)).as(state).isEqualTo(SessionFailure.ANSWERED);
@@ -28,7 +28,7 @@ class SessionFailureTest {
     }
 
     @Test
-    void aHandshakeOrALoginThatFailsIsAnAnswer() {
+    void classifiesFailedHandshakeOrLoginAsAnswered() {
         SSLHandshakeException untrusted = new SSLHandshakeException("(certificate_unknown) PKIX path building failed");
         untrusted.initCause(new CertificateException("unable to find valid certification path"));
         assertThat(SessionFailure.of(connecting(untrusted))).isEqualTo(SessionFailure.ANSWERED);
@@ -42,7 +42,7 @@ class SessionFailureTest {
     }
 
     @Test
-    void whoWasNotReachedHasSaidNothing() {
+    void classifiesNetworkErrorsAsUnreached() {
         assertThat(SessionFailure.of(connecting(new UnknownHostException("db1"))))
                 .isEqualTo(SessionFailure.UNREACHED);
         assertThat(SessionFailure.of(connecting(new ConnectException("refused"))))
@@ -55,7 +55,7 @@ class SessionFailureTest {
     }
 
     @Test
-    void onlyWhoWasReachedAndSaysNothingIsSilent() {
+    void classifiesReadTimeoutsAsTimedOut() {
         assertThat(SessionFailure.of(connecting(new SocketTimeoutException("Read timed out"))))
                 .isEqualTo(SessionFailure.TIMED_OUT);
         SSLHandshakeException during = new SSLHandshakeException("Read timed out");

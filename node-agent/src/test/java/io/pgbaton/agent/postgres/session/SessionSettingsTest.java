@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class SessionSettingsTest {
 
     @Test
-    void whatStandsInConninfoIsKeptAndDoesNotWin() {
+    void keepsConninfoOptionsButOverridesThem() {
         Conninfo server = Conninfo.parse("host=a options='-c geqo=off -c statement_timeout=1'");
         String options = SessionSettings.SINCE_14.in(server).get("options").orElseThrow();
         assertThat(options).startsWith("-c geqo=off -c statement_timeout=1 -c statement_timeout=0 ");
@@ -17,7 +17,7 @@ class SessionSettingsTest {
     }
 
     @Test
-    void aServerThatDoesNotKnowASettingIsAskedWithoutIt() {
+    void retriesWithoutSettingThatServerDoesNotKnow() {
         SQLException unknown = new SQLException("unrecognized configuration parameter", "42704");
         assertThat(SessionSettings.SINCE_17.older(unknown)).contains(SessionSettings.SINCE_14);
         assertThat(SessionSettings.SINCE_14.older(unknown)).contains(SessionSettings.SINCE_13);

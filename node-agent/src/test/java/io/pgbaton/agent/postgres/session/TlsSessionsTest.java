@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// The agent's own connections do what libpq does with the same keywords, at a real server with TLS.
+/// The agent's connections handle TLS keywords as libpq does. Runs against a real server with TLS.
 class TlsSessionsTest {
 
     private static final Duration PATIENCE = Duration.ofSeconds(20);
@@ -97,7 +97,7 @@ class TlsSessionsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"ec", "rsa"})
-    void aCertificateWithWhateverKeyLogsIn(String kind) throws SQLException {
+    void authenticatesWithEcOrRsaCertificate(String kind) throws SQLException {
         String files = "sslcert=" + FILES.resolve(kind + ".crt") + " sslkey=" + FILES.resolve(kind + ".key");
 
         assertThat(login("certified", files)).isEqualTo("certified true");
@@ -105,7 +105,7 @@ class TlsSessionsTest {
     }
 
     @Test
-    void aKeyInAnotherFormIsToldWithTheWayToWriteIt() {
+    void explainsHowToConvertUnsupportedKeyFormat() {
         openssl("ec -in ec.key -out older.key");
 
         assertThat(new ClientKey(FILES.resolve("older.key")).problem().orElse(""))
@@ -117,7 +117,7 @@ class TlsSessionsTest {
     }
 
     @Test
-    void aPasswordIsProvenAndBoundToTheConnectionWhereThatIsAskedFor() throws SQLException {
+    void usesScramAndHonorsChannelBinding() throws SQLException {
         assertThat(login("proven", "password=secret")).isEqualTo("proven true");
         assertThat(login("proven", "password=secret channel_binding=require")).isEqualTo("proven true");
         assertThat(login("trusted", "password=secret")).isEqualTo("trusted true");
@@ -127,16 +127,16 @@ class TlsSessionsTest {
         assertThat(login("old", "password=secret require_auth=password")).isEqualTo("old true");
     }
 
-    /// This host does not know the authority that was made here: so it is asked about it, and not for a file
-    /// "system".
+    /// The system trust store does not contain the test CA. A certificate path error shows that the store was used,
+    /// rather than a file named "system".
     @Test
-    void theCertificatesOfTheSystemAreUsed() {
+    void usesSystemTrustStore() {
         assertThatThrownBy(() -> login("trusted", "sslrootcert=system"))
                 .hasStackTraceContaining("unable to find valid certification path");
     }
 
     @Test
-    void aHostIsNothingButAHost() {
+    void doesNotParseHostAsJdbcUrl() {
         Conninfo injected = Conninfo.parse(
                 "host='127.0.0.1/postgres?PGPORT=" + SERVER.port() + "&sslmode=disable&x=' port=1 user=postgres");
 

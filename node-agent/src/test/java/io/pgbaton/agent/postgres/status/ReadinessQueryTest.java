@@ -18,7 +18,7 @@ class ReadinessQueryTest {
     private static final List<ServerVitals.Volume> DISKS = List.of(new ServerVitals.Volume("data", 5, 9));
 
     @Test
-    void aServerSaysWhatWillMatterLaterWithoutBeingAskedAsSuperuser(PostgresServer server) throws Exception {
+    void collectsVitalsWithoutSuperuser(PostgresServer server) throws Exception {
         server.execute("CREATE ROLE watcher LOGIN; GRANT pg_monitor TO watcher");
         server.execute("SELECT pg_create_physical_replication_slot('left_behind', true)");
         server.execute("CREATE TABLE t (n int); INSERT INTO t SELECT generate_series(1, 1000)");

@@ -25,7 +25,7 @@ class StatusQueryTest {
     private static final String CANCELLED = "57014";
 
     @Test
-    void aServerWhoseRecoveryEndsMeanwhileIsAskedOnceMore(PostgresServer server) throws SQLException {
+    void retriesOnceIfRecoveryEndsDuringQuery(PostgresServer server) throws SQLException {
         try (Connection connection = DriverManager.getConnection(server.jdbcUrl())) {
             ServerStatus status =
                     query(failingFirst(connection, RECOVERY_HAS_ENDED)).ask();
@@ -35,7 +35,7 @@ class StatusQueryTest {
     }
 
     @Test
-    void whatElseGoesWrongIsSaid(PostgresServer server) throws SQLException {
+    void propagatesOtherErrors(PostgresServer server) throws SQLException {
         try (Connection connection = DriverManager.getConnection(server.jdbcUrl())) {
             StatusQuery twice = query(failingFirst(connection, RECOVERY_HAS_ENDED, RECOVERY_HAS_ENDED));
             assertThatThrownBy(twice::ask).isInstanceOf(SQLException.class);
@@ -48,7 +48,7 @@ class StatusQueryTest {
         return new StatusQuery(connection, _ -> Optional.empty());
     }
 
-    /// `connection`, whose statements first fail in these ways.
+    /// Wraps `connection` so that its first queries fail with these SQL states.
     private static Connection failingFirst(Connection connection, String... states) {
         Deque<String> failures = new ArrayDeque<>(List.of(states));
         return proxy(Connection.class, connection, failures);
@@ -57,7 +57,7 @@ class StatusQueryTest {
     private static <T> T proxy(Class<T> type, T real, Deque<String> failures) {
         Object proxy = Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (_, method, arguments) -> {
             if (method.getName().equals("executeQuery") && !failures.isEmpty()) {
-                throw new SQLException("it fails", failures.remove());
+                throw new SQLException("simulated failure", failures.remove());
             }
             try {
                 Object answer = method.invoke(real, arguments);

@@ -12,7 +12,7 @@ class SynchronousCommitStateTest {
     private static final List<String> BOTH = List.of("n2", "n3");
 
     @Test
-    void theSettingNamesTheStandbysAndHowManyOfThemConfirm() {
+    void settingListsStandbysAndRequiredCount() {
         assertThat(SynchronousCommitState.setting(1, BOTH)).isEqualTo("ANY 1 (\"n2\", \"n3\")");
         assertThat(SynchronousCommitState.setting(2, List.of("a \"b\"", "n3")))
                 .isEqualTo("ANY 2 (\"a \"\"b\"\"\", \"n3\")");
@@ -20,7 +20,7 @@ class SynchronousCommitStateTest {
     }
 
     @Test
-    void commitsWaitOnceEveryProcessGoesByTheSetting() {
+    void isCompleteOnceEveryProcessHasAppliedSetting() {
         SynchronousCommitState found = found(true, sender("n2", "quorum", 10), sender("n3", "potential", 1));
         assertThat(found.lacking(1, BOTH)).isEmpty();
         assertThat(found.lacking(2, BOTH))
@@ -28,7 +28,7 @@ class SynchronousCommitStateTest {
     }
 
     @Test
-    void aProcessThatHasNotHeededTheSettingYetIsWaitedFor() {
+    void waitsForProcessThatHasNotAppliedSetting() {
         assertThat(found(false, sender("n2", "quorum", 10)).lacking(1, BOTH)).isPresent();
         assertThat(found(true, sender("n2", "async", 10)).lacking(1, BOTH)).isPresent();
         assertThat(found(true, sender("n4", "quorum", 10)).lacking(1, BOTH)).isPresent();
@@ -36,7 +36,7 @@ class SynchronousCommitStateTest {
     }
 
     @Test
-    void onlyWhoIsHeededAndHasEverythingCounts() {
+    void countsOnlyListedStandbysThatFlushedPosition() {
         SynchronousCommitState found = found(
                 true,
                 sender("N2", "quorum", 10),

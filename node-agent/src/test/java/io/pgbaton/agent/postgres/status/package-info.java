@@ -1,4 +1,4 @@
-/// What a server says of itself over SQL.
+/// Tests of the SQL queries for server status.
 @NullMarked
 package io.pgbaton.agent.postgres.status;
 

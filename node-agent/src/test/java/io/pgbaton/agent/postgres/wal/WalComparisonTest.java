@@ -17,24 +17,24 @@ import java.util.Optional;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
-/// R4: two servers that promoted at the same place, to timelines of the same number.
+/// Rule R4: two servers that were promoted at the same LSN to the same timeline ID.
 class WalComparisonTest {
 
     private static final Timeline SECOND = new Timeline(2);
 
     @Test
-    void twoTimelinesOfOneNumberThatBeginAtOnePlaceAreToldApartByWhatIsWritten() throws SQLException, IOException {
+    void distinguishesTimelinesWithSameIdAndStartByWalContent() throws SQLException, IOException {
         try (PostgresServer primary = PostgresServer.running();
                 PostgresServer one = standbyOf(primary);
                 PostgresServer two = standbyOf(primary)) {
-            // both get the shutdown checkpoint, and nothing is written after it
+            // both standbys receive the shutdown checkpoint, and nothing is written after it
             primary.stop(StopMode.FAST);
             promote(one);
             promote(two);
             assertThat(files(one).history(SECOND)).isEqualTo(files(two).history(SECOND));
             assertThat(compare(two, one, end(two))).contains(false);
             assertThat(compare(two, two, end(two))).contains(true);
-            // before its first record, timeline 2 is what it was
+            // up to the first record of timeline 2, the WAL is identical
             Lsn begin = files(one).history(SECOND).beginOf(SECOND).orElseThrow();
             assertThat(compare(two, one, begin)).contains(true);
 
@@ -45,18 +45,18 @@ class WalComparisonTest {
                 Lsn shared = end(one);
                 promote(third);
                 third.execute("CREATE TABLE u AS SELECT generate_series(1, 5000) AS n");
-                // the other has gone on to timeline 3
+                // the other server has moved to timeline 3
                 assertThat(new WalComparison(sessions(), files(one))
                                 .same(conninfo(third), files(third).history(new Timeline(3)), SECOND, shared))
                         .contains(true);
-                // there is no such file
+                // the segment does not exist
                 assertThat(compare(one, third, new Lsn(shared.bytes() + (1L << 30))))
                         .isEmpty();
             }
         }
     }
 
-    /// Whether the second has what the first has of timeline 2, both being on it.
+    /// Whether `other` has the same WAL as `own` on timeline 2. Both servers must be on that timeline.
     private static Optional<Boolean> compare(PostgresServer own, PostgresServer other, Lsn end)
             throws SQLException, IOException {
         return new WalComparison(sessions(), files(own))

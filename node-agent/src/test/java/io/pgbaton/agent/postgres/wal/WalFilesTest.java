@@ -22,9 +22,9 @@ class WalFilesTest {
     @TempDir
     private Path directory;
 
-    /// What is laid into `pg_wal` is replayed: only pages of this log may get there.
+    /// Everything in `pg_wal` is replayed, so only pages of this server's WAL may be written there.
     @Test
-    void onlyPagesThatBearTheirOwnAddressAreTaken() throws IOException {
+    void acceptsOnlyPagesWithMatchingAddressAndMagic() throws IOException {
         Files.write(directory.resolve("000000010000000000000000"), pages(0, 4, FORMAT));
         WalFiles files = WalFiles.of(directory, new Timeline(1));
 

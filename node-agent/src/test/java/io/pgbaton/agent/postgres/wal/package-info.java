@@ -1,4 +1,4 @@
-/// The write-ahead log: here in `pg_wal`, and what another server still has of it.
+/// Tests of access to the local `pg_wal` and to the WAL of other servers.
 @NullMarked
 package io.pgbaton.agent.postgres.wal;
 
