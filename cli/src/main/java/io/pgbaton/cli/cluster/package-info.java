@@ -1,4 +1,4 @@
-/// Commands that show the state, events and history of one cluster or of the whole fleet.
+/// Commands that inspect clusters, test their connectivity, and control automatic failover.
 @NullMarked
 package io.pgbaton.cli.cluster;
 

@@ -1,4 +1,4 @@
-/// Generates shell completion scripts.
+/// Generates man pages and shell completion scripts from the command definitions.
 @NullMarked
 package io.pgbaton.cli.completion;
 

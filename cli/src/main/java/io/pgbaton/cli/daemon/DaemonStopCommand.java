@@ -11,15 +11,12 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/// `pgbaton daemon stop`.
+/// `pgbaton daemon stop`: stops the agent on this host.
 @Command(
         name = "stop",
         description = {
-            "Stops the agent of this host by its service manager, and waits until it is gone: by "
-                    + "agent_service_stop_command of agent.conf, else systemctl stop pgbaton-agent.",
-            "Its server is shut down with it: nothing would keep its lease. So it is refused on the primary, where it "
-                    + "is a failover: make another node primary first, pgbaton standby switchover. To have agent.conf "
-                    + "read again, systemctl reload pgbaton-agent."
+            "Stops the agent on this host and waits until it has exited. Runs agent_service_stop_command from agent.conf (default: systemctl stop pgbaton-agent).",
+            "PostgreSQL is shut down together with the agent. On the primary this causes a failover, so the command is refused there: run pgbaton standby switchover first. To reload agent.conf without stopping the agent, run systemctl reload pgbaton-agent."
         },
         footer = {"", "Examples:", "  pgbaton daemon stop", "  pgbaton daemon stop -f /etc/pgbaton/agent.conf --dry-run"
         })
@@ -29,7 +26,7 @@ public final class DaemonStopCommand implements Verb {
 
     @Option(
             names = {"-F", "--force"},
-            description = "also the primary's")
+            description = "Stop the agent even on the primary, which causes a failover")
     private boolean force;
 
     @Mixin
@@ -52,11 +49,11 @@ public final class DaemonStopCommand implements Verb {
         Duration patience = options.patience(Duration.ofSeconds(90));
         long begin = System.nanoTime();
         if (!pages.isThere()) {
-            throw service.failed(service.name() + " is not there: nobody answers at " + service.address());
+            throw service.failed(service.name() + " is not running: no response from " + service.address());
         }
         if (!force && pages.isPrimary()) {
-            throw CommandFailed.badConfig(service.name() + " has the primary, which would be shut down, and that is a"
-                    + " failover: make another node primary first (pgbaton standby switchover), or give --force");
+            throw CommandFailed.badConfig(service.name() + " manages the primary, so stopping it would cause a"
+                    + " failover: run pgbaton standby switchover first, or use --force");
         }
         if (options.isDryRun()) {
             options.conclude(session, "running", service, service.stopCommand(), Duration.ZERO);
@@ -64,8 +61,8 @@ public final class DaemonStopCommand implements Verb {
         }
         new ShellCommand(service.stopCommand()).run(patience);
         if (options.isToWait() && !AgentHealthProbe.await(() -> !pages.isThere(), begin + patience.toNanos())) {
-            throw service.failed(service.name() + " still answers at " + service.address() + " after "
-                    + patience.toSeconds() + " s: its log says what it waits for");
+            throw service.failed(service.name() + " is still running at " + service.address() + " after "
+                    + patience.toSeconds() + " s: check the agent's log for the reason");
         }
         Duration took = Duration.ofNanos(System.nanoTime() - begin);
         options.conclude(session, options.isToWait() ? "stopped" : "stopping", service, service.stopCommand(), took);

@@ -11,11 +11,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/// A command of the service manager, run by `sh` as whoever runs this. What it prints goes to a file, not into a pipe:
-/// what it leaves running may print for ever.
+/// A service manager command, run with `sh` as the current user. Output goes to a file instead of a pipe, because a
+/// daemon that the command starts could keep a pipe open indefinitely.
 record ShellCommand(String command) {
 
-    /// Fails when it does not succeed in time, with its last line.
+    /// Runs the command. If it exits with an error, the failure includes its last line of output.
     void run(Duration patience) {
         try {
             Path output = Files.createTempFile("pgbaton-service", ".out");
@@ -41,7 +41,7 @@ record ShellCommand(String command) {
         try {
             if (!process.waitFor(patience.toMillis(), TimeUnit.MILLISECONDS)) {
                 process.destroy();
-                throw failed("did not end within " + patience.toSeconds() + " s");
+                throw failed("did not finish within " + patience.toSeconds() + " s");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -55,7 +55,7 @@ record ShellCommand(String command) {
                     .reduce((first, second) -> second)
                     .map(line -> ": " + line)
                     .orElse("");
-            throw failed("ended with " + process.exitValue() + last);
+            throw failed("exited with status " + process.exitValue() + last);
         }
     }
 

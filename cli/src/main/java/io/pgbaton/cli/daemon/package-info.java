@@ -1,4 +1,4 @@
-/// The agent of this host as a service: started, stopped, and asked whether it is there.
+/// Commands that start and stop the agent on this host.
 @NullMarked
 package io.pgbaton.cli.daemon;
 

@@ -10,10 +10,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// What an agent.conf says of the node that enrols.
+/// The settings in agent.conf that are needed to enroll a node.
 public record EnrolledNode(AgentConf conf) {
 
-    /// Where a socket would be listened at, and nobody reaches it by.
+    /// Listen addresses that clients cannot connect to.
     private static final List<String> ANYWHERE = List.of("0.0.0.0", "*", "::", "0:0:0:0:0:0:0:0");
 
     private Map<String, String> conninfo() {
@@ -26,7 +26,7 @@ public record EnrolledNode(AgentConf conf) {
         return conf.cluster().flatMap(cluster -> conf.node().map(node -> new NodeEnrolment.Place(cluster, node)));
     }
 
-    /// By which others reach its server and its agent.
+    /// Returns the host names and addresses that clients use to reach the node's server and agent.
     public List<String> hosts() {
         Stream<String> urls = Stream.of("http_listen", "peer_listen", "advertised_url", "advertised_peer_url")
                 .flatMap(name -> conf.setting(name).stream())
@@ -37,7 +37,7 @@ public record EnrolledNode(AgentConf conf) {
                 .toList();
     }
 
-    /// Of `https://db1:8009/`, `db1:8009` or `[::1]:8009`.
+    /// Extracts the host from `https://db1:8009/`, `db1:8009` or `[::1]:8009`.
     private static String hostOf(String address) {
         return address.replaceFirst("^https?://", "")
                 .replaceFirst("/.*$", "")
@@ -45,7 +45,7 @@ public record EnrolledNode(AgentConf conf) {
                 .replaceAll("[\\[\\]]", "");
     }
 
-    /// Who logs in to its server from other nodes.
+    /// Returns the roles that other nodes use to connect to this node's server.
     List<String> roles() {
         return Stream.concat(Stream.ofNullable(conninfo().get("user")), conf.setting("replication_user").stream())
                 .distinct()
@@ -56,12 +56,13 @@ public record EnrolledNode(AgentConf conf) {
         return conf.setting("data_directory").map(Path::of);
     }
 
-    /// Where its credentials are, or will be.
+    /// Returns the credentials directory, which may not exist yet.
     public Path credentials() {
         return conf.setting("credentials").map(Path::of).orElseGet(() -> folderBeside(conf.file()));
     }
 
-    /// `credentials` beside agent.conf, and for a second node, in `NAME.conf`, a folder of its own.
+    /// Returns `credentials` next to `agent.conf`, or `NAME-credentials` next to `NAME.conf`, so that two nodes on
+    /// one host do not share a directory.
     public static Path folderBeside(Path agentConf) {
         return agentConf
                 .toAbsolutePath()

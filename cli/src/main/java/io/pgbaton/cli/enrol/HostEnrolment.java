@@ -14,11 +14,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Makes this host the node that a token of `pgbaton security join` is for: with a whole `folder` of credentials, for
-/// the user that its server runs as.
+/// Enrolls this host with a token from `pgbaton security join`. Writes a complete credentials directory, owned by
+/// the user that runs PostgreSQL.
 public record HostEnrolment(JoinToken token, Optional<EnrolledNode> node, CredentialsFolder folder) {
 
-    /// `hosts` are the names and addresses by which others reach it. Fails with what the failover service says.
+    /// Enrolls the host, or fails with the failover service's error message.
+    ///
+    /// @param hosts the names and addresses that clients use to reach this host
     public void run(List<String> hosts) {
         boolean made = createFolder();
         List<String> all = Stream.concat(hosts.stream(), CertificateHosts.LOCAL.stream())
@@ -29,7 +31,7 @@ public record HostEnrolment(JoinToken token, Optional<EnrolledNode> node, Creden
             if (made) {
                 removeEmptyFolder();
             }
-            throw new CommandFailed(away ? ExitCode.CONNECTION : ExitCode.BAD_CONFIG, "not enrolled: " + why);
+            throw new CommandFailed(away ? ExitCode.CONNECTION : ExitCode.BAD_CONFIG, "enrollment failed: " + why);
         }
     }
 
@@ -37,11 +39,12 @@ public record HostEnrolment(JoinToken token, Optional<EnrolledNode> node, Creden
         try {
             Files.delete(folder.path());
         } catch (IOException _) {
-            // something was written into it, or it is gone
+            // The directory is not empty, or has already been removed.
         }
     }
 
-    /// Root makes it for the agent, which runs as the owner of the data directory.
+    /// Creates the directory and assigns it to the owner of the data directory, because the agent runs as that
+    /// user. Returns false if it already existed.
     private boolean createFolder() {
         Path path = folder.path();
         try {
@@ -54,7 +57,7 @@ public record HostEnrolment(JoinToken token, Optional<EnrolledNode> node, Creden
             return made;
         } catch (IOException e) {
             throw CommandFailed.badConfig(
-                    path + " cannot be made (" + e + "): be root, or say another place with --output");
+                    "cannot create " + path + " (" + e + "): run as root, or choose another directory with --output");
         }
     }
 }

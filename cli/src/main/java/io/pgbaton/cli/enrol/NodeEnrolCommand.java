@@ -23,14 +23,12 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/// `pgbaton node enrol`: gives this host the credentials of a node.
+/// `pgbaton node enrol`: obtains the credentials of a node for this host.
 @Command(
         name = "enrol",
         description = {
-            "Makes this host a node of a fleet: with a token of `pgbaton security join` it gets a certificate and the keys of "
-                    + "its heartbeats, in a folder beside agent.conf, and agent.conf names that folder. Keys are made here and "
-                    + "leave this host with nobody. The agent renews them by itself.",
-            "Run it as root or as the user that owns the data directory. Again, with another token, it begins anew."
+            "Enrolls this host as a node of the fleet. Uses a token from `pgbaton security join` to obtain a certificate and heartbeat keys, stores them in a directory next to agent.conf, and adds that directory to agent.conf. Private keys are generated locally and never leave this host. The agent renews the credentials automatically.",
+            "Run it as root or as the owner of the data directory. To replace the credentials, run it again with a new token."
         },
         footer = {
             "",
@@ -46,26 +44,26 @@ public final class NodeEnrolCommand implements Verb {
             names = "--join",
             paramLabel = "TOKEN",
             required = true,
-            description = "what `pgbaton security join` printed for this node")
+            description = "Join token that `pgbaton security join` printed for this node")
     private String token = "";
 
     @Option(
             names = "--hosts",
             paramLabel = "HOST",
             split = ",",
-            description = "names and addresses by which others reach this node (those in agent.conf)")
+            description = "Host names and addresses for the certificate (default: those in agent.conf)")
     private List<String> hosts = new ArrayList<>();
 
     @Option(
             names = "--output",
             paramLabel = "DIR",
-            description = "the folder to make (`credentials` of agent.conf, or one of that name beside it)")
+            description = "Directory to create (default: the credentials setting in agent.conf, or a directory named credentials next to that file)")
     private @Nullable Path output;
 
     @Option(
             names = "--postgres",
             description =
-                    "say what to write into postgresql.conf and pg_hba.conf, so that the server uses the certificate, too")
+                    "Also print the postgresql.conf and pg_hba.conf lines that make PostgreSQL use the certificate")
     private boolean postgres;
 
     @Mixin
@@ -81,27 +79,27 @@ public final class NodeEnrolCommand implements Verb {
         Optional<EnrolledNode> node = session.agentConf().map(EnrolledNode::new);
         if (node.isEmpty() && output == null) {
             throw CommandFailed.badConfig(
-                    "no agent.conf here: give it with -f, or say with --output where to make the folder");
+                    "no agent.conf found: specify it with -f, or choose the credentials directory with --output");
         }
         Path path = output == null ? node.orElseThrow().credentials() : output.toAbsolutePath();
         List<String> known = hosts.isEmpty() ? node.map(EnrolledNode::hosts).orElse(List.of()) : hosts;
         if (known.isEmpty()) {
-            throw CommandFailed.badConfig("by which name do others reach this node? say it with --hosts");
+            throw CommandFailed.badConfig("cannot determine the host name of this node: specify it with --hosts");
         }
         CredentialsFolder folder = new CredentialsFolder(path);
         Changes changes = new Changes(session, options);
         changes.make(
-                "credentials for " + String.join(", ", known) + " in " + path,
+                "create credentials for " + String.join(", ", known) + " in " + path,
                 () -> new HostEnrolment(join, node, folder).run(known));
         node.map(EnrolledNode::conf)
                 .filter(conf -> conf.setting("credentials").isEmpty())
-                .ifPresent(conf -> changes.make(conf.file() + " names them", () -> name(conf, path)));
+                .ifPresent(conf -> changes.make("add the credentials setting to " + conf.file(), () -> name(conf, path)));
         if (postgres) {
             tellPostgres(
                     changes,
                     new PostgresTls(folder, node.map(EnrolledNode::roles).orElse(List.of("pgbaton"))));
         }
-        changes.then("start the agent, or have it read agent.conf again: systemctl reload pgbaton-agent");
+        changes.then("Start the agent, or reload it if it is running: systemctl reload pgbaton-agent");
         return changes.end();
     }
 
@@ -114,14 +112,14 @@ public final class NodeEnrolCommand implements Verb {
                             + path.toString().replace("'", "''") + "'\n",
                     StandardOpenOption.APPEND);
         } catch (IOException e) {
-            throw CommandFailed.badConfig("the credentials are there, and " + conf.file() + " cannot be written: add"
-                    + " credentials='" + path + "' to it");
+            throw CommandFailed.badConfig("the credentials were created, but " + conf.file() + " is not writable: add"
+                    + " credentials='" + path + "' to it manually");
         }
     }
 
     private static void tellPostgres(Changes changes, PostgresTls tls) {
-        changes.then("in postgresql.conf:" + lines(tls.settings()));
-        changes.then("in pg_hba.conf, before other lines:" + lines(tls.hba()));
+        changes.then("Add to postgresql.conf:" + lines(tls.settings()));
+        changes.then("Add at the top of pg_hba.conf:" + lines(tls.hba()));
     }
 
     private static String lines(List<String> all) {

@@ -4,11 +4,11 @@ import io.pgbaton.credentials.CredentialsFolder;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// How PostgreSQL uses the node's certificate, too. It reads the files where the agent renews them: a copy in
-/// the data directory would go to the standbys with each clone.
+/// The settings that make PostgreSQL use the node's certificate. They point to the files that the agent renews,
+/// because every clone would carry a copy in the data directory to a standby.
 public record PostgresTls(CredentialsFolder folder, List<String> roles) {
 
-    /// For postgresql.conf.
+    /// Returns the lines for postgresql.conf.
     public List<String> settings() {
         return List.of(
                 "ssl = on",
@@ -18,8 +18,8 @@ public record PostgresTls(CredentialsFolder folder, List<String> roles) {
                 "ssl_crl_file = '" + folder.revoked() + "'");
     }
 
-    /// For pg_hba.conf, before all other lines about these roles: a password counts only with a certificate of
-    /// the fleet.
+    /// Returns the lines for pg_hba.conf, which must precede all other lines for these roles. They require a
+    /// certificate from the fleet's CA in addition to the password.
     List<String> hba() {
         return roles.stream()
                 .flatMap(role -> Stream.of("all", "replication")

@@ -1,4 +1,4 @@
-/// How a host becomes a node of a fleet that trusts it.
+/// Enrollment of a host as a node of the fleet.
 @NullMarked
 package io.pgbaton.cli.enrol;
 

@@ -16,11 +16,11 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 
-/// `fleet show` as rows: a cluster each.
+/// Formats `fleet show`, one row per cluster.
 final class FleetRows {
 
-    /// What the rows are sorted by. The worst comes first, and clusters that are alike by their name.
-    @SuppressWarnings("ImmutableEnumChecker") // comparators of values have no state
+    /// The sort order of the rows. The worst cluster comes first, and ties are sorted by name.
+    @SuppressWarnings("ImmutableEnumChecker") // The comparators are stateless.
     enum Order {
         HEALTH(Comparator.comparing(ClusterStatus::health).reversed()),
         LAG(Comparator.comparing(FleetRows::worstLag).reversed()),
@@ -43,14 +43,15 @@ final class FleetRows {
     private FleetRows() {}
 
     static Table table(PartialList<ClusterStatus> clusters) {
-        Table table = new Table("Cluster", "Health", "Primary", "Standbys", "Term", "Worst lag", "Issue");
+        Table table = new Table("Cluster", "Health", "Primary", "Standbys", "Term", "Max lag", "Issue");
         clusters.odd()
                 .forEach(odd -> table.row(Colour.BAD, List.of(odd.cluster(), "?", "?", "?", "?", "?", odd.why())));
         clusters.all().forEach(cluster -> table.row(colour(cluster.health()), cells(cluster)));
         return table;
     }
 
-    /// `cluster,health,primary node_id,running standbys,standbys,term,worst lag in bytes`; -1 for what is unknown.
+    /// Returns `cluster,health,primary node_id,running standbys,standbys,term,max lag in bytes`. Unknown values are
+    /// -1.
     static String csv(ClusterStatus cluster) {
         return Csv.line(
                 cluster.cluster().name(),
@@ -107,7 +108,7 @@ final class FleetRows {
         return node.role() == Role.STANDBY;
     }
 
-    /// Bytes; -1 when no standby has said.
+    /// Returns the largest lag in bytes, or -1 if no standby has reported its lag.
     private static long worstLag(ClusterStatus cluster) {
         return cluster.nodes().stream()
                 .filter(FleetRows::isStandby)

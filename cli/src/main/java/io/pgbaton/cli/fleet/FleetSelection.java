@@ -10,22 +10,22 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/// Which clusters are meant, and in which order.
+/// The options that filter and sort the clusters.
 final class FleetSelection {
 
-    @Option(names = "--sick", description = "only clusters that are not ok")
+    @Option(names = "--sick", description = "Show only unhealthy clusters")
     private boolean sick;
 
-    @Option(names = "--name", paramLabel = "PATTERN", description = "only clusters with such a name; * is any text")
+    @Option(names = "--name", paramLabel = "PATTERN", description = "Show only clusters whose name matches this pattern; * matches any text")
     private @Nullable String name;
 
     @Option(
             names = "--sort",
             paramLabel = "BY",
-            description = "${COMPLETION-CANDIDATES}: the worst first (default: HEALTH)")
+            description = "Sort key, worst first: ${COMPLETION-CANDIDATES} (default: HEALTH)")
     private FleetRows.Order order = FleetRows.Order.HEALTH;
 
-    @Option(names = "--limit", paramLabel = "N", description = "the first N lines (default: all)")
+    @Option(names = "--limit", paramLabel = "N", description = "Maximum number of clusters to show (default: all)")
     private @Nullable Integer limit;
 
     PartialList<ClusterStatus> meant(PartialList<ClusterStatus> fleet) {
@@ -36,7 +36,7 @@ final class FleetSelection {
                 fleet.odd().stream().filter(odd -> isNamed(odd.cluster())).toList());
     }
 
-    /// The odd ones stand before all others: nobody knows how they are.
+    /// Sorts and limits the clusters. Unreadable clusters come first, because their health is unknown.
     PartialList<ClusterStatus> shown(PartialList<ClusterStatus> meant) {
         int most = limit == null ? Integer.MAX_VALUE : NumberRange.within("--limit", limit, 1, Integer.MAX_VALUE);
         List<PartialList.Odd> odd = meant.odd().stream().limit(most).toList();
@@ -64,6 +64,6 @@ final class FleetSelection {
     static String counted(PartialList<ClusterStatus> clusters) {
         long ok = clusters.all().stream().filter(FleetSelection::isOk).count();
         int count = clusters.all().size() + clusters.odd().size();
-        return count + (count == 1 ? " cluster, " : " clusters, ") + ok + " ok, " + (count - ok) + " not";
+        return count + (count == 1 ? " cluster, " : " clusters, ") + ok + " healthy, " + (count - ok) + " unhealthy";
     }
 }

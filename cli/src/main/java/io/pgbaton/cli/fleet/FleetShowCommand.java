@@ -13,20 +13,20 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/// `pgbaton fleet show`: every cluster in a line.
+/// `pgbaton fleet show`: summarizes every cluster on one line.
 @Command(
         name = "show",
         description = {
-            "Shows every cluster of the fleet in a line, the sickest first, and counts them.",
-            "With any cluster that is not ok, the exit status tells."
+            "Shows one line per cluster, least healthy first, followed by the totals.",
+            "Exits with status 25 if any selected cluster is unhealthy."
         },
         footer = {
             "",
             "Examples:",
-            "  pgbaton fleet show                          all of them",
-            "  pgbaton fleet show --sick                   only what is not ok",
-            "  pgbaton fleet show --name 'eu-*' --sort lag some, the furthest behind first",
-            "  pgbaton fleet show --json                   the monitor service's records"
+            "  pgbaton fleet show                             Show all clusters",
+            "  pgbaton fleet show --sick                      Show only unhealthy clusters",
+            "  pgbaton fleet show --name 'eu-*' --sort lag    Filter by name, largest lag first",
+            "  pgbaton fleet show --json                      Print the full status as JSON"
         })
 public final class FleetShowCommand implements Verb {
 
@@ -39,10 +39,10 @@ public final class FleetShowCommand implements Verb {
     private Form form = new Form();
 
     static final class Form {
-        @Option(names = "--csv", description = "cluster,health,primary,running standbys,standbys,term,worst lag")
+        @Option(names = "--csv", description = "Print CSV: cluster,health,primary,running standbys,standbys,term,max lag")
         boolean csv;
 
-        @Option(names = "--json", description = "the monitor service's records")
+        @Option(names = "--json", description = "Print the full status of each cluster as JSON")
         boolean json;
     }
 

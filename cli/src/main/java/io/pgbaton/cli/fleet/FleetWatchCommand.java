@@ -10,17 +10,17 @@ import java.io.PrintWriter;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/// `pgbaton fleet watch`: every cluster in a line, live.
+/// `pgbaton fleet watch`: a continuously refreshed `fleet show`.
 @Command(
         name = "watch",
         description = {
-            "Shows every cluster of the fleet in a line, live, until Ctrl-C: the sickest first, and how many there are.",
-            "While the monitor service does not answer, that is said above the last picture."
+            "Shows one line per cluster, least healthy first, and refreshes until you press Ctrl-C.",
+            "If the monitor service becomes unavailable, an error is shown above the last result."
         },
         footer = {
             "",
             "Examples:",
-            "  pgbaton fleet watch --limit 40         what fits on the wall",
+            "  pgbaton fleet watch --limit 40    Show the 40 least healthy clusters",
             "  pgbaton fleet watch --sick --interval 5s"
         })
 public final class FleetWatchCommand implements Verb {

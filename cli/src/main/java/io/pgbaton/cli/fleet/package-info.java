@@ -1,4 +1,4 @@
-/// `pgbaton fleet …`: all clusters at once, a line each.
+/// Commands that summarize all clusters.
 @NullMarked
 package io.pgbaton.cli.fleet;
 

@@ -11,7 +11,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 
-/// The manual page of one command: what its `--help` says, in the sections that a reader of manuals looks for.
+/// Renders the `--help` text of one command as a man page with the conventional sections.
 public final class ManPage {
 
     private static final String EXAMPLES = "Examples?:";
@@ -25,7 +25,7 @@ public final class ManPage {
         this.words = this.command.qualifiedName(" ");
     }
 
-    /// The pages by their file names, of a command and of all below it. `version` stands at their feet.
+    /// Returns the pages of `root` and all its subcommands by file name. `version` appears in each page's footer.
     public static Map<String, String> of(CommandLine root, String version) {
         return all(root)
                 .collect(Collectors.toMap(
@@ -39,7 +39,7 @@ public final class ManPage {
                 command.getSubcommands().values().stream().distinct().flatMap(ManPage::all));
     }
 
-    /// Without those that help leaves out; one that has several names comes once.
+    /// Returns the subcommands that are not hidden. A command with aliases is returned once.
     private static Stream<CommandLine> below(CommandSpec command) {
         return command.subcommands().values().stream()
                 .distinct()
@@ -56,7 +56,7 @@ public final class ManPage {
         subcommands();
         arguments();
         options("OPTIONS", command.options().stream().filter(option -> !isOfEveryCommand(option)));
-        options("OPTIONS OF EVERY COMMAND", command.options().stream().filter(this::isOfEveryCommand));
+        options("GLOBAL OPTIONS", command.options().stream().filter(this::isOfEveryCommand));
         examples();
         exitStatus();
         surroundings();
@@ -64,7 +64,7 @@ public final class ManPage {
         return roff.page();
     }
 
-    /// Those that a verb inherits, and the root's own, which are the same.
+    /// Whether the option is declared on the root command, and therefore applies to every command.
     private boolean isOfEveryCommand(OptionSpec option) {
         return option.inherited() || command.parent() == null;
     }
@@ -155,10 +155,10 @@ public final class ManPage {
 
     private void surroundings() {
         roff.section("ENVIRONMENT")
-                .item("PGBATON_MONITOR_URL, PGBATON_FAILOVER_URL", "where the services are, when no option says it")
-                .item("NO_COLOR", "no colours, when it is set")
+                .item("PGBATON_MONITOR_URL, PGBATON_FAILOVER_URL", "Service URLs, used if the corresponding option is not specified")
+                .item("NO_COLOR", "Disables colored output if set")
                 .section("FILES")
-                .item("/etc/pgbaton/agent.conf", "this node's configuration; see --config-file");
+                .item("/etc/pgbaton/agent.conf", "The configuration of the local node; see --config-file");
     }
 
     private void seeAlso() {

@@ -3,15 +3,15 @@ package io.pgbaton.cli.man;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Text in the `man` macros of roff. What is written as text comes out as it is, whatever it has in it.
+/// Builds a document with the roff `man` macros. All text is escaped, so it is rendered literally.
 final class Roff {
 
     private final List<String> lines = new ArrayList<>();
 
-    /// The first line of a page; it has no date, so that the same sources give the same pages.
+    /// Writes the title line. It omits the date so that builds are reproducible.
     Roff title(String name, String version) {
         lines.add(".TH \"" + name + "\" \"1\" \"\" \"" + version + "\" \"pgbaton\"");
-        // neither words broken at line ends nor lines stretched: options and paths are copied from here
+        // Disable hyphenation and justification, because readers copy options and paths from the page.
         lines.add(".nh");
         lines.add(".ad l");
         return this;
@@ -27,7 +27,7 @@ final class Roff {
         return text(text);
     }
 
-    /// A line of its own: what it is in bold, and what it means.
+    /// Writes a definition list item: a bold term followed by its description.
     Roff item(String bold, String text) {
         lines.add(".TP");
         lines.add("\\fB" + escaped(bold) + "\\fR");
@@ -36,7 +36,7 @@ final class Roff {
 
     Roff text(String text) {
         String escaped = escaped(text);
-        // a line that begins with one of these would be a command to roff
+        // roff would interpret a line that starts with one of these characters as a request.
         lines.add(escaped.startsWith(".") || escaped.startsWith("'") ? "\\&" + escaped : escaped);
         return this;
     }
@@ -46,7 +46,7 @@ final class Roff {
         return this;
     }
 
-    /// Lines whose breaks and blanks are kept.
+    /// Writes lines with their line breaks and spaces preserved.
     Roff verbatim(List<String> kept) {
         lines.add(".PP");
         lines.add(".nf");
@@ -59,8 +59,8 @@ final class Roff {
         return String.join("\n", lines) + "\n";
     }
 
-    /// Hyphens are minus signs here: an option that is copied from a page has to work. What is not ASCII is named by
-    /// its number.
+    /// Escapes text for roff. Hyphens become minus signs so that a copied option works, and non-ASCII characters
+    /// become Unicode escapes.
     private static String escaped(String text) {
         StringBuilder escaped = new StringBuilder();
         text.codePoints().forEach(point -> {

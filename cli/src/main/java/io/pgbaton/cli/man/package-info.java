@@ -1,4 +1,4 @@
-/// The manual pages, written from the commands themselves.
+/// Generates man pages from the command definitions.
 @NullMarked
 package io.pgbaton.cli.man;
 

@@ -17,13 +17,12 @@ import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/// `pgbaton primary register`: makes a node the first primary of its cluster.
+/// `pgbaton primary register`: registers the initial primary of a cluster.
 @Command(
         name = "register",
         description = {
-            "Makes a node the first primary of its cluster. Its agent must be running; its server is promoted, "
-                    + "since every server starts as a standby under pgbaton.",
-            "Without --node-id it is the node of this host's agent.conf."
+            "Registers a node as the initial primary of its cluster. The node's agent must be running. The server is promoted, because pgbaton starts every server as a standby.",
+            "The default node is the one in this host's agent.conf."
         },
         footer = {
             "",

@@ -7,12 +7,12 @@ import io.pgbaton.contracts.report.NodeProfile;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/// `pgbaton primary unregister`.
+/// `pgbaton primary unregister`: removes a former primary from its cluster.
 @Command(
         name = "unregister",
         description = {
-            "Takes a former primary out of the cluster for good. The primary in office is never taken out: make another node primary first, pgbaton standby switchover.",
-            "Without --node-id it is the node of this host's agent.conf."
+            "Permanently removes a former primary from the cluster. The current primary cannot be removed: run pgbaton standby switchover first.",
+            "The default node is the one in this host's agent.conf."
         },
         footer = {"", "Examples:", "  pgbaton primary unregister --cluster orders --node-id 1 --dry-run"})
 public final class PrimaryUnregisterCommand implements Verb {

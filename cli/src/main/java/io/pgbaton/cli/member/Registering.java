@@ -13,7 +13,7 @@ import io.pgbaton.contracts.request.Request;
 import java.time.Duration;
 import picocli.CommandLine.Mixin;
 
-/// What `standby register` and `witness register` have in common.
+/// The shared options and implementation of `standby register` and `witness register`.
 final class Registering {
 
     @Mixin

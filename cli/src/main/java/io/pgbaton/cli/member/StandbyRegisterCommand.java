@@ -6,12 +6,12 @@ import io.pgbaton.cli.session.Verb;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/// `pgbaton standby register`.
+/// `pgbaton standby register`: adds an unregistered standby back to its cluster.
 @Command(
         name = "register",
         description = {
-            "Lets a standby be a member again that was taken out. One that never was joins by itself when its agent runs and its server streams.",
-            "Without --node-id it is the node of this host's agent.conf."
+            "Adds a previously unregistered standby back to the cluster. A new standby does not need this command: it joins automatically when its agent is running and its server is streaming.",
+            "The default node is the one in this host's agent.conf."
         },
         footer = {
             "",

@@ -7,12 +7,12 @@ import io.pgbaton.contracts.report.NodeProfile;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/// `pgbaton standby unregister`.
+/// `pgbaton standby unregister`: removes a standby from its cluster.
 @Command(
         name = "unregister",
         description = {
-            "Takes a standby out of the cluster for good: nothing is decided about it any more. Its server runs on and streams on; stop it yourself. It comes in again by pgbaton standby register.",
-            "Without --node-id it is the node of this host's agent.conf."
+            "Removes a standby from the cluster, so that pgbaton stops managing it. Its server keeps running and streaming until you stop it. To add it back, run pgbaton standby register.",
+            "The default node is the one in this host's agent.conf."
         },
         footer = {
             "",

@@ -17,7 +17,7 @@ import java.time.Duration;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/// What `primary unregister`, `standby unregister` and `witness unregister` have in common.
+/// The shared options and implementation of `primary unregister`, `standby unregister` and `witness unregister`.
 final class Unregistering {
 
     @Mixin
@@ -25,13 +25,13 @@ final class Unregistering {
 
     @Option(
             names = {"-F", "--force"},
-            description = "also when other standbys stream from it: they go to the primary")
+            description = "Unregister the node even if other standbys stream from it; they switch to the primary")
     private boolean force;
 
     @Mixin
     private RequestOptions options = new RequestOptions();
 
-    /// `kind` is what the command is about: a slip of the finger takes out nobody else.
+    /// Unregisters the node if it is of the given `kind`. The check guards against a mistyped node ID.
     ExitCode run(Session session, NodeProfile.Kind kind) {
         ClusterId cluster = session.requiredCluster();
         NodeId gone = node.of(session);
@@ -48,15 +48,15 @@ final class Unregistering {
                 new Request.UnregisterNode(gone, force),
                 Duration.ofSeconds(60));
         return new NodeRequest(
-                        request, ExitCode.BAD_CONFIG, "node " + gone + " is no member of " + cluster + " any more")
+                        request, ExitCode.BAD_CONFIG, "node " + gone + " was removed from " + cluster)
                 .run(new RequestRunner(session, session.failover(), options));
     }
 
     private static String otherKind(ClusterView.Member member) {
         String named = "node " + member.node() + " (" + member.profile().name() + ")";
         return switch (member.profile().kind()) {
-            case WITNESS -> named + " is a witness: pgbaton witness unregister";
-            case SERVER -> named + " is no witness: pgbaton standby unregister";
+            case WITNESS -> named + " is a witness: use pgbaton witness unregister";
+            case SERVER -> named + " is not a witness: use pgbaton standby unregister";
         };
     }
 }

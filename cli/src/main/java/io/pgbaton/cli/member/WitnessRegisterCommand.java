@@ -6,12 +6,12 @@ import io.pgbaton.cli.session.Verb;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/// `pgbaton witness register`.
+/// `pgbaton witness register`: adds an unregistered witness back to its cluster.
 @Command(
         name = "register",
         description = {
-            "Lets a witness be a member again that was taken out. One that never was joins by itself when its agent runs.",
-            "Without --node-id it is the node of this host's agent.conf."
+            "Adds a previously unregistered witness back to the cluster. A new witness does not need this command: it joins automatically when its agent is running.",
+            "The default node is the one in this host's agent.conf."
         },
         footer = {"", "Examples:", "  pgbaton witness register -f /etc/pgbaton/agent.conf"})
 public final class WitnessRegisterCommand implements Verb {

@@ -7,12 +7,12 @@ import io.pgbaton.contracts.report.NodeProfile;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/// `pgbaton witness unregister`.
+/// `pgbaton witness unregister`: removes a witness from its cluster.
 @Command(
         name = "unregister",
         description = {
-            "Takes a witness out of the cluster for good. It comes in again by pgbaton witness register.",
-            "Without --node-id it is the node of this host's agent.conf."
+            "Removes a witness from the cluster. To add it back, run pgbaton witness register.",
+            "The default node is the one in this host's agent.conf."
         },
         footer = {"", "Examples:", "  pgbaton witness unregister --cluster orders --node-id 9"})
 public final class WitnessUnregisterCommand implements Verb {

@@ -1,4 +1,4 @@
-/// Who belongs to a cluster: nodes registered and unregistered.
+/// Commands that register and unregister nodes, and create the PostgreSQL roles that agents use.
 @NullMarked
 package io.pgbaton.cli.member;
 

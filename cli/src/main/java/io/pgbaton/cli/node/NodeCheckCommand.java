@@ -22,14 +22,13 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/// `pgbaton node check`: one node, or one thing about it, as monitoring systems want it.
+/// `pgbaton node check`: runs health checks on one node, with output for monitoring systems.
 @Command(
         name = "check",
         description = {
-            "Checks one node. Without an option everything, a line each; the exit status is 0 or 25.",
-            "With one option that alone; the exit status is 0 for OK, 1 for WARNING, 2 for CRITICAL, 3 for UNKNOWN.",
-            "Limits come from the configuration file: replication_lag_warning and _critical (300 and 600 s), "
-                    + "archive_ready_warning and _critical (16 and 128 files)."
+            "Runs health checks on one node. By default it runs all checks, prints one line for each, and exits with status 0 or 25.",
+            "If you select a single check, the exit status is 0 for OK, 1 for WARNING, 2 for CRITICAL and 3 for UNKNOWN.",
+            "Thresholds are read from the configuration file: replication_lag_warning and replication_lag_critical (default: 300 and 600 s), archive_ready_warning and archive_ready_critical (default: 16 and 128 files)."
         },
         footer = {
             "",
@@ -52,33 +51,33 @@ public final class NodeCheckCommand implements Verb {
     private Form form = new Form();
 
     static final class Single {
-        @Option(names = "--role", description = "it runs as what it is registered as")
+        @Option(names = "--role", description = "Check that the server runs in its registered role")
         boolean role;
 
-        @Option(names = "--replication-lag", description = "seconds behind the primary")
+        @Option(names = "--replication-lag", description = "Check the replication lag, in seconds")
         boolean lag;
 
-        @Option(names = "--archive-ready", description = "segments that wait for archive_command")
+        @Option(names = "--archive-ready", description = "Check the number of WAL segments waiting for archive_command")
         boolean archive;
 
-        @Option(names = "--upstream", description = "it streams from somebody")
+        @Option(names = "--upstream", description = "Check that the standby is streaming from an upstream node")
         boolean upstream;
 
-        @Option(names = "--downstream", description = "its standbys stream")
+        @Option(names = "--downstream", description = "Check that all of the node's standbys are streaming")
         boolean downstream;
 
-        @Option(names = "--slots", description = "no physical replication slot is inactive")
+        @Option(names = "--slots", description = "Check for inactive physical replication slots")
         boolean slots;
 
-        @Option(names = "--missing-slots", description = "a slot for each that streams from it")
+        @Option(names = "--missing-slots", description = "Check that each downstream node has a replication slot")
         boolean missingSlots;
 
-        @Option(names = "--lease", description = "the primary holds its lease, and nobody else one")
+        @Option(names = "--lease", description = "Check that the node holds a lease if it is the primary, and none otherwise")
         boolean lease;
 
         @Option(
                 names = {"--agent", "--repmgrd"},
-                description = "its agent is heard")
+                description = "Check that the node's agent is sending heartbeats")
         boolean agent;
 
         Optional<Check> chosen() {
@@ -100,13 +99,13 @@ public final class NodeCheckCommand implements Verb {
     }
 
     static final class Form {
-        @Option(names = "--csv", description = "\"item\",\"STATUS\",\"details\" lines, as repmgr writes them")
+        @Option(names = "--csv", description = "Print \"item\",\"STATUS\",\"details\" lines in repmgr's CSV format")
         boolean csv;
 
-        @Option(names = "--nagios", description = "one line with performance data; with one check only")
+        @Option(names = "--nagios", description = "Print one line in Nagios format, with performance data; requires a single check")
         boolean nagios;
 
-        @Option(names = "--json", description = "for programs")
+        @Option(names = "--json", description = "Print the results as JSON")
         boolean json;
     }
 
@@ -123,12 +122,12 @@ public final class NodeCheckCommand implements Verb {
     public ExitCode call() {
         Optional<Check> chosen = single.chosen();
         if (form.nagios && chosen.isEmpty()) {
-            throw CommandFailed.badConfig("--nagios needs one check: " + Check.ROLE.option() + ", "
+            throw CommandFailed.badConfig("--nagios requires a single check: " + Check.ROLE.option() + ", "
                     + Check.REPLICATION_LAG.option() + ", ... (see pgbaton node check --help)");
         }
         if (form.csv && chosen.isPresent()) {
-            throw CommandFailed.badConfig("--csv is for all checks at once: leave "
-                    + chosen.get().option() + " away, or use --nagios or --json");
+            throw CommandFailed.badConfig("--csv cannot be used with a single check: omit "
+                    + chosen.get().option() + ", or use --nagios or --json");
         }
         ClusterStatus cluster = session.monitor().cluster(session.requiredCluster());
         NodeStatus status = node.in(cluster, session);
@@ -178,7 +177,8 @@ public final class NodeCheckCommand implements Verb {
         return Csv.quotedLine(check.words(), result.level(), result.details());
     }
 
-    /// `{"check": "REPLICATION_LAG", "status": "OK", "details": "0 seconds", "measured": ["lag=0;300;600"]}`.
+    /// One result for `--json`, such as `{"check": "REPLICATION_LAG", "status": "OK", "details": "0 seconds",
+    /// "measured": ["lag=0;300;600"]}`.
     record Line(Check check, CheckResult.Level status, String details, List<String> measured) {
         static Line of(Check check, CheckResult result) {
             return new Line(

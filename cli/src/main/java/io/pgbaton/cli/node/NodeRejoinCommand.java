@@ -18,13 +18,12 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/// `pgbaton node rejoin`: brings a node back as a standby, when it did not come back by itself.
+/// `pgbaton node rejoin`: rejoins a node as a standby after the automatic rejoin has failed.
 @Command(
         name = "rejoin",
         description = {
-            "Brings a node back as a standby of the primary: it follows, or is rewound, or is cloned again where "
-                    + "agent.conf allows that. Nodes rejoin by themselves; this is for one that gave up.",
-            "Without --node-id it is the node of this host's agent.conf."
+            "Rejoins a node to the cluster as a standby. The node follows the primary, after a rewind if necessary, or is cloned again if agent.conf allows it. Nodes normally rejoin automatically; use this command after the agent has stopped retrying.",
+            "The default node is the one in this host's agent.conf."
         },
         footer = {
             "",
@@ -43,13 +42,13 @@ public final class NodeRejoinCommand implements Verb {
             names = {"--force-rewind", "--config-files", "--config-archive-dir"},
             arity = "0..1",
             hidden = true,
-            description = "repmgr's; it is rewound where it has to be, and configuration files are kept")
+            description = "Accepted for repmgr compatibility; the node is rewound if necessary and keeps its configuration files")
     private List<String> rewinding = new ArrayList<>();
 
     @Option(
             names = {"-W", "--no-wait"},
             hidden = true,
-            description = "repmgr's; --wait says how long")
+            description = "Accepted for repmgr compatibility; use --wait")
     private boolean noWait;
 
     @Mixin
@@ -67,8 +66,7 @@ public final class NodeRejoinCommand implements Verb {
     @Override
     public ExitCode call() {
         if (!rewinding.isEmpty() || noWait) {
-            session.progress("it is rewound where it has to be, its configuration files and a copy of what is discarded"
-                    + " are kept, and the command waits: repmgr's options for that have nothing to choose here");
+            session.progress("repmgr's rewind and wait options are ignored: the node is rewound if necessary, its configuration files and a copy of the discarded data are kept, and the command always waits");
         }
         ClusterId cluster = session.requiredCluster();
         NodeId node = choice.of(session);

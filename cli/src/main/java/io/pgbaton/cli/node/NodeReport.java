@@ -16,7 +16,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// One node in repmgr's `Key: value` lines, and what is wrong with it.
+/// Describes one node in repmgr's `Key: value` format, and lists its issues.
 final class NodeReport {
 
     private final ClusterStatus cluster;
@@ -73,7 +73,7 @@ final class NodeReport {
         lines.add(new Line("Last replayed LSN", lsn(position == null ? null : position.lsn())));
     }
 
-    /// What only the agent says: the rest of the heartbeat.
+    /// Adds the heartbeat details that are available only from the agent.
     private static void server(List<Line> lines, Heartbeat.Server server) {
         if (server.wal() != null && server.wal().received() != null) {
             lines.add(new Line("Last received LSN", lsn(server.wal().received())));
@@ -91,12 +91,12 @@ final class NodeReport {
 
     private String agent(String url, Optional<AgentClient.Node> agent) {
         long age = node.reported().ageMillis();
-        String heard = age < 0 ? "never heard" : "last heard " + Amounts.millis(age) + " ago";
+        String heard = age < 0 ? "no heartbeat received" : "last heartbeat " + Amounts.millis(age) + " ago";
         return node.profile().software().agent() + " at " + url + ", " + heard
-                + (agent.isPresent() ? "" : ", no word from it here (--verbose says why)");
+                + (agent.isPresent() ? "" : ", not reachable from this host (use --verbose for the reason)");
     }
 
-    /// `server_version_num` 150014 is 15.14.
+    /// Formats `server_version_num`, for example 150014 as 15.14.
     private String postgresVersion() {
         Integer number = node.profile().software().postgres();
         return number == null ? "unknown" : number / 10_000 + "." + number % 10_000;

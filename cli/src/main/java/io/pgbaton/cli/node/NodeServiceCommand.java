@@ -23,14 +23,12 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/// `pgbaton node service`: something is done to one server.
+/// `pgbaton node service`: starts, stops, restarts, reloads or checkpoints one server.
 @Command(
         name = "service",
         description = {
-            "Has a node's agent start, stop, restart or reload its server, or make a checkpoint. What is stopped stays "
-                    + "down until it is started. The primary is only reloaded or checkpointed: to stop or restart it, "
-                    + "make another node primary first, pgbaton standby switchover.",
-            "Without --node-id it is the node of this host's agent.conf."
+            "Starts, stops, restarts, reloads or checkpoints PostgreSQL on a node, through its agent. A stopped server stays down until you start it. The primary can only be reloaded or checkpointed: to stop or restart it, run pgbaton standby switchover first.",
+            "The default node is the one in this host's agent.conf."
         },
         footer = {
             "",
@@ -46,13 +44,13 @@ public final class NodeServiceCommand implements Verb {
     @Mixin
     private NodeChoice node = new NodeChoice();
 
-    @Option(names = "--action", paramLabel = "ACTION", description = "start, stop, restart, reload or checkpoint")
+    @Option(names = "--action", paramLabel = "ACTION", description = "Action to perform: start, stop, restart, reload or checkpoint")
     private @Nullable String action;
 
-    @Option(names = "--checkpoint", description = "a checkpoint first, so that a stop or restart is short")
+    @Option(names = "--checkpoint", description = "Run a checkpoint first, to shorten a stop or restart")
     private boolean checkpoint;
 
-    @Option(names = "--list-actions", description = "say what each action does; nothing is done")
+    @Option(names = "--list-actions", description = "List the available actions and exit")
     private boolean list;
 
     @Mixin
@@ -91,9 +89,9 @@ public final class NodeServiceCommand implements Verb {
                 .findFirst();
         if ("promote".equals(action)) {
             throw CommandFailed.badConfig(
-                    "--action=promote: use pgbaton standby switchover, or pgbaton standby promote when the primary is lost");
+                    "--action=promote is not supported: use pgbaton standby switchover, or pgbaton standby promote if the primary has failed");
         }
-        return wanted.orElseThrow(() -> CommandFailed.badConfig("--action is one of "
+        return wanted.orElseThrow(() -> CommandFailed.badConfig("--action must be one of "
                 + Arrays.stream(ServiceAction.values()).map(ServiceAction::word).collect(Collectors.joining(", "))));
     }
 
@@ -110,11 +108,11 @@ public final class NodeServiceCommand implements Verb {
 
     private static String meaning(ServiceAction action) {
         return switch (action) {
-            case START -> "a standby that was stopped runs again";
-            case STOP -> "a standby is shut down and stays down until it is started";
-            case RESTART -> "a standby is shut down and started";
-            case RELOAD -> "a server reads its configuration again";
-            case CHECKPOINT -> "a server writes a checkpoint; a standby a restartpoint";
+            case START -> "Start a stopped standby";
+            case STOP -> "Shut down a standby and keep it down until it is started";
+            case RESTART -> "Shut down a standby and start it again";
+            case RELOAD -> "Reload the server's configuration";
+            case CHECKPOINT -> "Run a checkpoint, or a restartpoint on a standby";
         };
     }
 }

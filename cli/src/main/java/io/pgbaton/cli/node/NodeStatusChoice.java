@@ -11,13 +11,13 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/// Which node of the cluster is meant: the one named, the one numbered, else this host's.
+/// Selects a node from a cluster's status by name or ID. The default is the node on this host.
 final class NodeStatusChoice {
 
-    @Option(names = "--node-id", paramLabel = "N", description = "the node of this number")
+    @Option(names = "--node-id", paramLabel = "N", description = "Node ID (default: node_id in agent.conf)")
     private @Nullable Integer nodeId;
 
-    @Option(names = "--node-name", paramLabel = "NAME", description = "the node of this name")
+    @Option(names = "--node-name", paramLabel = "NAME", description = "Node name")
     private @Nullable String nodeName;
 
     NodeStatus in(ClusterStatus cluster, Session session) {
@@ -30,7 +30,8 @@ final class NodeStatusChoice {
         return only(cluster, node -> node.node().equals(id), "node " + id);
     }
 
-    /// What its agent says. One out of reach is no error: the monitor's picture stands without it.
+    /// Returns the agent's report, or empty if the agent is unreachable. That is not an error, because the monitor
+    /// service's status is usable without it.
     static Optional<AgentClient.Node> saidBy(AgentClient agent, Session session) {
         try {
             return Optional.of(agent.node());
@@ -45,6 +46,6 @@ final class NodeStatusChoice {
                 .filter(meant)
                 .findFirst()
                 .orElseThrow(() -> CommandFailed.badConfig("cluster " + cluster.cluster() + " has no " + words
-                        + ": pgbaton cluster show " + cluster.cluster() + " lists its nodes"));
+                        + ": run pgbaton cluster show " + cluster.cluster() + " to list its nodes"));
     }
 }

@@ -15,12 +15,12 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/// `pgbaton node status`: one node in full.
+/// `pgbaton node status`: shows the details of one node.
 @Command(
         name = "status",
         description = {
-            "Shows one node in full, from the monitor service and, when it can be reached, from the node's own agent.",
-            "Without --node-id or --node-name it is the node of this host's agent.conf."
+            "Shows the detailed status of one node. The data comes from the monitor service and, if it is reachable, from the node's agent.",
+            "The default node is the one in this host's agent.conf."
         },
         footer = {
             "",
@@ -40,10 +40,10 @@ public final class NodeStatusCommand implements Verb {
     private Form form = new Form();
 
     static final class Form {
-        @Option(names = "--csv", description = "\"key\",\"value\" lines, as repmgr writes them")
+        @Option(names = "--csv", description = "Print \"key\",\"value\" lines in repmgr's CSV format")
         boolean csv;
 
-        @Option(names = "--json", description = "the monitor service's record")
+        @Option(names = "--json", description = "Print the node's status as JSON")
         boolean json;
     }
 

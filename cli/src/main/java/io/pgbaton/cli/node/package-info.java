@@ -1,4 +1,4 @@
-/// `pgbaton node ...`: one node.
+/// Commands that inspect and manage one node.
 @NullMarked
 package io.pgbaton.cli.node;
 

@@ -14,27 +14,26 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/// `pgbaton notify check`: whether a subscriptions file is right.
+/// `pgbaton notify check`: validates a subscriptions file.
 @Command(
         name = "check",
         description = {
-            "Has the notifier read a subscriptions file as if it were its own, and says what is wrong with it first. "
-                    + "Secrets that it refers to are looked for where the notifier runs. Nothing changes."
+            "Validates a subscriptions file and reports the first error. The notifier performs the validation, so referenced secrets must exist on the notifier's host. Nothing is changed."
         },
         footer = {
             "",
             "Examples:",
             "  pgbaton notify check subscriptions.yaml",
-            "  pgbaton notify check --schema > subscriptions.schema.json     for an editor"
+            "  pgbaton notify check --schema > subscriptions.schema.json    Save the schema for an editor"
         })
 public final class NotifyCheckCommand implements Verb {
 
     private final Session session;
 
-    @Parameters(arity = "0..1", paramLabel = "FILE", description = "the file")
+    @Parameters(arity = "0..1", paramLabel = "FILE", description = "Subscriptions file to validate")
     private @Nullable Path file;
 
-    @Option(names = "--schema", description = "print the JSON Schema of such files instead")
+    @Option(names = "--schema", description = "Print the JSON Schema of subscriptions files instead")
     private boolean schema;
 
     public NotifyCheckCommand(Session session) {
@@ -48,15 +47,15 @@ public final class NotifyCheckCommand implements Verb {
             return ExitCode.SUCCESS;
         }
         if (file == null) {
-            throw CommandFailed.badConfig("which file? pgbaton notify check subscriptions.yaml");
+            throw CommandFailed.badConfig("no file specified: for example, pgbaton notify check subscriptions.yaml");
         }
         try {
             NotifierClient.Checked checked = session.notifier().check(Files.readString(file));
-            session.result(file + " is right: " + checked.subscriptions() + " subscriptions, " + checked.receivers()
+            session.result(file + " is valid: " + checked.subscriptions() + " subscriptions, " + checked.receivers()
                     + " receivers");
             return ExitCode.SUCCESS;
         } catch (IOException e) {
-            throw CommandFailed.badConfig(file + " cannot be read");
+            throw CommandFailed.badConfig("cannot read " + file);
         } catch (CommandFailed e) {
             throw e.exitCode() == ExitCode.BAD_CONFIG ? CommandFailed.badConfig(file + ": " + e.line()) : e;
         }

@@ -14,11 +14,11 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/// `pgbaton notify incidents`: what is wrong, and who has taken it on.
+/// `pgbaton notify incidents`: lists, acknowledges and resolves incidents.
 @Command(
         name = "incidents",
         description =
-                "Shows what is wrong in the fleet, newest first, or takes one of these on: that ends its escalation.",
+                "Lists open incidents, newest first, or acknowledges or resolves one. Acknowledging an incident stops its escalation.",
         footer = {
             "",
             "Examples:",
@@ -29,13 +29,13 @@ public final class NotifyIncidentsCommand implements Verb {
 
     private final Session session;
 
-    @Option(names = "--all", description = "those that are over, too")
+    @Option(names = "--all", description = "Include resolved incidents")
     private boolean all;
 
-    @Option(names = "--acknowledge", paramLabel = "ID", description = "you take this one on")
+    @Option(names = "--acknowledge", paramLabel = "ID", description = "Acknowledge this incident")
     private @Nullable String taken;
 
-    @Option(names = "--resolve", paramLabel = "ID", description = "this one is over, though no event says so")
+    @Option(names = "--resolve", paramLabel = "ID", description = "Resolve this incident manually")
     private @Nullable String over;
 
     public NotifyIncidentsCommand(Session session) {
@@ -45,21 +45,21 @@ public final class NotifyIncidentsCommand implements Verb {
     @Override
     public ExitCode call() {
         if (taken != null && over != null) {
-            throw CommandFailed.badConfig("--acknowledge and --resolve exclude each other: give one of them");
+            throw CommandFailed.badConfig("--acknowledge and --resolve cannot be used together");
         }
         if (over != null) {
             session.notifier().resolve(over, session.operator());
-            session.result(session.operator() + " says that " + over + " is over");
+            session.result("incident " + over + " resolved by " + session.operator());
             return ExitCode.SUCCESS;
         }
         if (taken != null) {
             session.notifier().acknowledge(taken, session.operator());
-            session.result(session.operator() + " takes " + taken + " on");
+            session.result("incident " + taken + " acknowledged by " + session.operator());
             return ExitCode.SUCCESS;
         }
-        Table table = new Table("ID", "Cluster", "What", "About", "Status", "Times", "Since", "Details");
+        Table table = new Table("ID", "Cluster", "Type", "Subject", "Status", "Count", "Since", "Details");
         PartialList<OpenIncident> incidents = session.notifier().incidents(all);
-        incidents.odd().forEach(odd -> session.progress("an incident of " + odd.line()));
+        incidents.odd().forEach(odd -> session.progress("skipped an incident of " + odd.line()));
         for (OpenIncident each : incidents.all()) {
             table.row(
                     each.status().equals("open") ? Colour.BAD : Colour.NONE,

@@ -17,10 +17,10 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/// `pgbaton notify log`: who was told what.
+/// `pgbaton notify log`: shows the delivery log.
 @Command(
         name = "log",
-        description = "Shows what was sent to whom, newest first: how often it was tried, and what the receiver said.",
+        description = "Shows the delivery log, newest first: each message, its receiver, the number of attempts and the last response.",
         footer = {
             "",
             "Examples:",
@@ -28,7 +28,7 @@ import picocli.CommandLine.Option;
             "  pgbaton notify log --event failover_promote --limit 100",
             "  pgbaton notify log --cluster orders",
             "  pgbaton notify log --state dead --since 2h",
-            "  pgbaton notify log --json                          with every attempt, times in UTC"
+            "  pgbaton notify log --json    Include every attempt, with times in UTC"
         })
 public final class NotifyLogCommand implements Verb {
 
@@ -36,28 +36,28 @@ public final class NotifyLogCommand implements Verb {
 
     private final Session session;
 
-    @Option(names = "--event", paramLabel = "NAME|ID", description = "messages about events of this kind, or this one")
+    @Option(names = "--event", paramLabel = "NAME|ID", description = "Filter by event type or event ID")
     private String event = "";
 
     @Option(
             names = "--state",
             paramLabel = "STATE",
-            description = "those that are pending, delivered, dead or withheld")
+            description = "Filter by state: pending, delivered, dead or withheld")
     private String state = "";
 
-    @Option(names = "--target", paramLabel = "TARGET", description = "those to this receiver")
+    @Option(names = "--target", paramLabel = "TARGET", description = "Filter by receiver")
     private String target = "";
 
     @Option(
             names = "--since",
             paramLabel = "TIME",
-            description = "those since then: 2h is two hours ago; or a time such as 2026-11-27T03:00")
+            description = "Show messages since this time: a duration such as 2h, or a timestamp such as 2026-11-27T03:00")
     private @Nullable String since;
 
-    @Option(names = "--limit", paramLabel = "N", description = "how many at most (20)")
+    @Option(names = "--limit", paramLabel = "N", description = "Maximum number of messages (default: 20)")
     private int limit = 20;
 
-    @Option(names = "--json", description = "the notifier's records")
+    @Option(names = "--json", description = "Print the log entries as JSON")
     private boolean json;
 
     public NotifyLogCommand(Session session) {
@@ -73,12 +73,12 @@ public final class NotifyLogCommand implements Verb {
                 target,
                 Optional.ofNullable(since).map(NotifyReplayCommand::from));
         PartialList<LoggedMessage> log = session.notifier().log(NumberRange.within("--limit", limit, 1, MOST), filter);
-        log.odd().forEach(odd -> session.progress("a message of " + odd.line()));
+        log.odd().forEach(odd -> session.progress("skipped a message of " + odd.line()));
         if (json) {
             session.screen().out().println(JsonText.of(log.all()));
             return ExitCode.SUCCESS;
         }
-        Table table = new Table("ID", "Cluster", "Event", "Target", "State", "Tries", "Since", "Answer");
+        Table table = new Table("ID", "Cluster", "Event", "Target", "State", "Attempts", "Since", "Response");
         log.all().forEach(each -> table.row(colour(each.state().state()), cells(each)));
         table.print(session.screen().out(), session.screen().terminal());
         return ExitCode.SUCCESS;

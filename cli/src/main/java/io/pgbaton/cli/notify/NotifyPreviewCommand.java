@@ -9,12 +9,11 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/// `pgbaton notify preview`: what a receiver would be told.
+/// `pgbaton notify preview`: renders a sample notification without sending it.
 @Command(
         name = "preview",
         description = {
-            "Shows what a receiver would be told of an event, as it would be written now. Nothing is sent, and no secret "
-                    + "is shown."
+            "Shows the message that a receiver would get for an event, using the current configuration. Nothing is sent, and secrets are not shown."
         },
         footer = {
             "",
@@ -26,10 +25,10 @@ public final class NotifyPreviewCommand implements Verb {
 
     private final Session session;
 
-    @Parameters(paramLabel = "TARGET", description = "the receiver, as the delivery log calls it")
+    @Parameters(paramLabel = "TARGET", description = "Receiver, as shown by notify log")
     private String target = "";
 
-    @Option(names = "--event", paramLabel = "NAME", description = "of this kind of event (failover_promote)")
+    @Option(names = "--event", paramLabel = "NAME", description = "Event type to preview (default: failover_promote)")
     private String event = "failover_promote";
 
     public NotifyPreviewCommand(Session session) {

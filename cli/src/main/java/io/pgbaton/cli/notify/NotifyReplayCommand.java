@@ -15,37 +15,36 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/// `pgbaton notify replay`: messages are sent again.
+/// `pgbaton notify replay`: resends messages.
 @Command(
         name = "replay",
         description = {
-            "Has messages sent again that were given up: one, or those to a receiver, about a cluster, or since a time. "
-                    + "They keep their ids, so a receiver that remembers them takes none twice."
+            "Resends messages whose delivery failed permanently. Select them by ID, receiver, cluster or time. Messages keep their IDs, so receivers can discard duplicates."
         },
         footer = {
             "",
             "Examples:",
             "  pgbaton notify replay dlv_5269f10d3a77497440487d1a29d08222",
             "  pgbaton notify replay --target webhook:orders-hook --since 2h",
-            "  pgbaton notify replay --target webhook:orders-hook --since 03:00 --delivered    it lost them"
+            "  pgbaton notify replay --target webhook:orders-hook --since 03:00 --delivered"
         })
 public final class NotifyReplayCommand implements Verb {
 
     private final Session session;
 
-    @Parameters(arity = "0..1", paramLabel = "ID", description = "one message, by its id in the log")
+    @Parameters(arity = "0..1", paramLabel = "ID", description = "Message ID, as shown by notify log")
     private @Nullable String id;
 
-    @Option(names = "--target", paramLabel = "TARGET", description = "those to this receiver")
+    @Option(names = "--target", paramLabel = "TARGET", description = "Resend the messages to this receiver")
     private @Nullable String target;
 
     @Option(
             names = "--since",
             paramLabel = "TIME",
-            description = "those since then: 2h is two hours ago; or a time such as 2026-11-27T03:00")
+            description = "Resend messages since this time: a duration such as 2h, or a timestamp such as 2026-11-27T03:00")
     private @Nullable String since;
 
-    @Option(names = "--delivered", description = "those that arrived, too")
+    @Option(names = "--delivered", description = "Also resend messages that were delivered successfully")
     private boolean delivered;
 
     public NotifyReplayCommand(Session session) {
@@ -56,15 +55,15 @@ public final class NotifyReplayCommand implements Verb {
     public ExitCode call() {
         String cluster = session.namedCluster().map(ClusterId::name).orElse(null);
         if (id == null && target == null && since == null && cluster == null) {
-            throw CommandFailed.badConfig("which messages? give an id, or --target, --cluster or --since");
+            throw CommandFailed.badConfig("no messages selected: specify an ID, --target, --cluster or --since");
         }
         int replayed = session.notifier()
                 .replay(new NotifierClient.Replay(id, target, cluster, since == null ? null : from(since), delivered));
-        session.result(replayed + (replayed == 1 ? " message is" : " messages are") + " sent again");
+        session.result(replayed + (replayed == 1 ? " message" : " messages") + " queued for redelivery");
         return ExitCode.SUCCESS;
     }
 
-    /// The time that `--since` means.
+    /// Parses `--since`, which is either a duration before now or a point in time.
     static Instant from(String written) {
         Instant now = Instant.now();
         return written.matches("\\d+(s|min|h|d)")
@@ -72,7 +71,7 @@ public final class NotifyReplayCommand implements Verb {
                 : past(PointInTime.parse("--since", written, now, ZoneId.systemDefault()), now);
     }
 
-    /// A time of day alone is today's, or yesterday's.
+    /// Interprets a time of day without a date as its most recent occurrence.
     private static Instant past(Instant meant, Instant now) {
         return meant.isAfter(now) ? meant.minus(TimeSpan.parse("--since", "1d")) : meant;
     }

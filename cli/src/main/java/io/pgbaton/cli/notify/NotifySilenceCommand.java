@@ -19,41 +19,40 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/// `pgbaton notify silence`: people are not told of something for a while.
+/// `pgbaton notify silence`: creates, lists and ends silences.
 @Command(
         name = "silence",
         description = {
-            "People are not told of these clusters for a while. What is still wrong at the end is told then; programs "
-                    + "hear of everything. Without clusters it lists the silences in force."
+            "Temporarily silences notifications to people for the matching clusters. Incidents that are still open when the silence expires are sent then. Receivers that are applications still get every event. Without CLUSTERS, lists the active silences."
         },
         footer = {
             "",
             "Examples:",
             "  pgbaton notify silence orders --for 2h --reason \"new disks\"",
             "  pgbaton notify silence \"orders-*\" --from 22:00 --for 4h --reason \"new version\"",
-            "  pgbaton notify silence \"test-*\" --for 30d --reason \"nobody minds\" --what node_down",
+            "  pgbaton notify silence \"test-*\" --for 30d --reason \"test clusters\" --what node_down",
             "  pgbaton notify silence --end ID"
         })
 public final class NotifySilenceCommand implements Verb {
 
     private final Session session;
 
-    @Parameters(arity = "0..1", paramLabel = "CLUSTERS", description = "a name, or a pattern with * and ?")
+    @Parameters(arity = "0..1", paramLabel = "CLUSTERS", description = "Cluster name, or a pattern with * and ?")
     private @Nullable String clusters;
 
-    @Option(names = "--for", paramLabel = "LENGTH", description = "how long: 90s, 30min, 2h, 1d (1h)")
+    @Option(names = "--for", paramLabel = "LENGTH", description = "Duration, such as 90s, 30min, 2h or 1d (default: 1h)")
     private @Nullable String length;
 
-    @Option(names = "--from", paramLabel = "TIME", description = "when it begins, such as 22:00 (now)")
+    @Option(names = "--from", paramLabel = "TIME", description = "Start time, such as 22:00 (default: now)")
     private @Nullable String from;
 
-    @Option(names = "--reason", paramLabel = "TEXT", description = "why, for whoever wonders in the meantime")
+    @Option(names = "--reason", paramLabel = "TEXT", description = "Reason for the silence, shown to other operators")
     private @Nullable String reason;
 
-    @Option(names = "--what", paramLabel = "NAME", description = "only of these incidents or events, with * and ?")
+    @Option(names = "--what", paramLabel = "NAME", description = "Silence only incident or event types that match this pattern, with * and ?")
     private @Nullable String what;
 
-    @Option(names = "--end", paramLabel = "ID", description = "end this one now")
+    @Option(names = "--end", paramLabel = "ID", description = "End this silence immediately")
     private @Nullable String ended;
 
     public NotifySilenceCommand(Session session) {
@@ -64,17 +63,17 @@ public final class NotifySilenceCommand implements Verb {
     public ExitCode call() {
         boolean begins = length != null || from != null || reason != null || what != null;
         if (clusters == null && ended == null && begins) {
-            throw CommandFailed.badConfig("which clusters? \"*\" is all of them");
+            throw CommandFailed.badConfig("no clusters specified: use a name, a pattern, or \"*\" for all clusters");
         }
         if (ended != null && clusters != null) {
-            throw CommandFailed.badConfig(clusters + " and --end " + ended + ": give one of them");
+            throw CommandFailed.badConfig(clusters + " and --end " + ended + " cannot be used together");
         }
         if (ended != null && begins) {
-            throw CommandFailed.badConfig("--end " + ended + " ends it now: give it alone");
+            throw CommandFailed.badConfig("--end " + ended + " cannot be combined with options that create a silence");
         }
         if (ended != null) {
             session.notifier().endSilence(ended);
-            session.result("silence " + ended + " is over");
+            session.result("silence " + ended + " ended");
         } else if (clusters != null) {
             Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
             Instant begin = from == null ? null : PointInTime.parse("--from", from, now, ZoneId.systemDefault());
@@ -90,10 +89,9 @@ public final class NotifySilenceCommand implements Verb {
                             session.operator(),
                             Objects.requireNonNullElse(reason, "maintenance"),
                             null));
-            session.result("nobody is told of " + clusters
+            session.result("silenced " + clusters
                     + (begin == null ? "" : " from " + session.screen().times().second(begin)) + " until "
-                    + session.screen().times().second(until) + "; pgbaton notify silence --end " + begun.id()
-                    + " ends it before");
+                    + session.screen().times().second(until) + "; to end it early, run pgbaton notify silence --end " + begun.id());
         } else {
             list();
         }
@@ -101,7 +99,7 @@ public final class NotifySilenceCommand implements Verb {
     }
 
     private void list() {
-        Table table = new Table("ID", "Clusters", "What", "Until", "By", "Reason");
+        Table table = new Table("ID", "Clusters", "Matches", "Until", "By", "Reason");
         for (Quiet each : session.notifier().silences()) {
             table.row(
                     Colour.NONE,

@@ -17,35 +17,33 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/// `pgbaton notify subscribe`: somebody hears of something from now on, from every notifier.
+/// `pgbaton notify subscribe`: creates or updates a shared subscription.
 @Command(
         name = "subscribe",
         description = {
-            "Makes or changes a subscription that all notifiers of the fleet have in common, beside those in their own"
-                    + " files. FILE says match, to and so on, as one of the subscriptions there; secrets are references to"
-                    + " what the notifiers' files name under shared-secrets."
+            "Creates or updates a shared subscription. All notifiers apply shared subscriptions in addition to their own subscriptions files. FILE has the same fields as an entry in a subscriptions file, such as `match` and `to`. It can refer only to secrets that those files list under shared-secrets."
         },
         footer = {
             "",
             "Examples:",
             "  pgbaton notify subscribe orders-team.yaml --as orders-team --dry-run",
             "  pgbaton notify subscribe orders-team.yaml --as orders-team",
-            "  pgbaton notify subscribe teams.yaml --all         what it lists, and nothing that was made so before"
+            "  pgbaton notify subscribe teams.yaml --all    Replace all shared subscriptions"
         })
 public final class NotifySubscribeCommand implements Verb {
 
     private final Session session;
 
-    @Parameters(paramLabel = "FILE", description = "YAML or JSON")
+    @Parameters(paramLabel = "FILE", description = "Subscription in YAML or JSON")
     private Path file = Path.of("");
 
-    @Option(names = "--as", paramLabel = "NAME", description = "the subscription's name")
+    @Option(names = "--as", paramLabel = "NAME", description = "Name of the subscription")
     private @Nullable String name;
 
-    @Option(names = "--all", description = "FILE has a list, which takes the place of all that were made so")
+    @Option(names = "--all", description = "Replace all shared subscriptions with the list in FILE")
     private boolean all;
 
-    @Option(names = "--dry-run", description = "change nothing, and show what receivers would be told")
+    @Option(names = "--dry-run", description = "Preview the messages that receivers would get, without changing anything")
     private boolean dryRun;
 
     public NotifySubscribeCommand(Session session) {
@@ -55,7 +53,7 @@ public final class NotifySubscribeCommand implements Verb {
     @Override
     public ExitCode call() {
         if (all == (name != null)) {
-            throw CommandFailed.badConfig("one subscription, or all? give --as NAME or --all");
+            throw CommandFailed.badConfig("specify either --as NAME for one subscription, or --all to replace all of them");
         }
         String text = text();
         long edition = session.notifier().subscribers().edition();
@@ -67,8 +65,8 @@ public final class NotifySubscribeCommand implements Verb {
                             new NotifierClient.Terms(edition, session.operator(), dryRun));
             Objects.requireNonNullElse(made.previews(), List.<NotifierClient.Resubscribed.Told>of())
                     .forEach(this::show);
-            String names = String.join(", ", Objects.requireNonNullElse(made.subscriptions(), List.of("nobody")));
-            session.result(names + (dryRun ? " would be subscribed" : " is subscribed: edition " + made.edition()));
+            String names = String.join(", ", Objects.requireNonNullElse(made.subscriptions(), List.of("none")));
+            session.result(dryRun ? "would subscribe: " + names : "subscribed: " + names + " (edition " + made.edition() + ")");
             return ExitCode.SUCCESS;
         } catch (CommandFailed e) {
             throw e.exitCode() == ExitCode.BAD_CONFIG ? CommandFailed.badConfig(file + ": " + e.line()) : e;
@@ -79,7 +77,7 @@ public final class NotifySubscribeCommand implements Verb {
         try {
             return Files.readString(file);
         } catch (IOException e) {
-            throw CommandFailed.badConfig(file + " cannot be read");
+            throw CommandFailed.badConfig("cannot read " + file);
         }
     }
 

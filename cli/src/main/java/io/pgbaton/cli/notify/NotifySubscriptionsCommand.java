@@ -13,12 +13,11 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/// `pgbaton notify subscriptions`: who hears of what.
+/// `pgbaton notify subscriptions`: lists subscriptions.
 @Command(
         name = "subscriptions",
         description = {
-            "Shows who hears of what: by the notifier's own file, or by pgbaton notify subscribe. With the name of one of"
-                    + " the latter it prints how that was written, to be changed and given to notify subscribe again."
+            "Lists the subscriptions from the notifier's file and those created with pgbaton notify subscribe. With NAME, prints the definition of that shared subscription, which you can edit and pass to notify subscribe again."
         },
         footer = {
             "",
@@ -30,7 +29,7 @@ public final class NotifySubscriptionsCommand implements Verb {
 
     private final Session session;
 
-    @Parameters(arity = "0..1", paramLabel = "NAME", description = "the one to be printed")
+    @Parameters(arity = "0..1", paramLabel = "NAME", description = "Shared subscription to print")
     private @Nullable String name;
 
     public NotifySubscriptionsCommand(Session session) {
@@ -45,13 +44,13 @@ public final class NotifySubscriptionsCommand implements Verb {
             session.screen().out().println(JsonText.of(written(known, name)));
             return ExitCode.SUCCESS;
         }
-        Table table = new Table("Name", "Made by", "Receivers");
+        Table table = new Table("Name", "Source", "Receivers");
         known.subscriptions()
                 .forEach(each -> table.row(
                         Colour.NONE,
                         List.of(
                                 each.name(),
-                                each.from().equals("rest") ? "notify subscribe" : "the notifier's file",
+                                each.from().equals("rest") ? "notify subscribe" : "subscriptions file",
                                 String.join(", ", each.to()))));
         table.print(session.screen().out(), session.screen().terminal());
         return ExitCode.SUCCESS;
@@ -62,7 +61,7 @@ public final class NotifySubscriptionsCommand implements Verb {
                 .filter(each -> each.name().equals(name) && each.subscription() != null)
                 .<Object>map(NotifierClient.Subscribed::subscription)
                 .findFirst()
-                .orElseThrow(() -> CommandFailed.badConfig("no subscription \"" + name
-                        + "\" was made by notify subscribe: notify subscriptions lists them"));
+                .orElseThrow(() -> CommandFailed.badConfig("no shared subscription named \"" + name
+                        + "\": run pgbaton notify subscriptions to list them"));
     }
 }

@@ -8,10 +8,10 @@ import io.pgbaton.cli.session.Verb;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/// `pgbaton notify test`: whether a receiver hears it.
+/// `pgbaton notify test`: sends a test message to a receiver.
 @Command(
         name = "test",
-        description = "Sends one harmless message to a receiver of the subscriptions file, and says what it answered.",
+        description = "Sends a test message to a receiver from the subscriptions file, and prints the response.",
         footer = {
             "",
             "Examples:",
@@ -22,7 +22,7 @@ public final class NotifyTestCommand implements Verb {
 
     private final Session session;
 
-    @Parameters(paramLabel = "TARGET", description = "the receiver, as the delivery log calls it")
+    @Parameters(paramLabel = "TARGET", description = "Receiver, as shown by notify log")
     private String target = "";
 
     public NotifyTestCommand(Session session) {

@@ -8,21 +8,20 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/// `pgbaton notify unsubscribe`: somebody hears no more.
+/// `pgbaton notify unsubscribe`: removes a shared subscription.
 @Command(
         name = "unsubscribe",
         description =
-                "Removes a subscription that was made by pgbaton notify subscribe. Those in the notifiers' own files"
-                        + " are removed there.",
+                "Removes a subscription that was created with pgbaton notify subscribe. To remove a subscription from a notifier's file, edit that file.",
         footer = {"", "Examples:", "  pgbaton notify unsubscribe orders-team"})
 public final class NotifyUnsubscribeCommand implements Verb {
 
     private final Session session;
 
-    @Parameters(paramLabel = "NAME", description = "the subscription's name")
+    @Parameters(paramLabel = "NAME", description = "Name of the subscription")
     private String name = "";
 
-    @Option(names = "--dry-run", description = "only say whether it could be")
+    @Option(names = "--dry-run", description = "Check that the subscription can be removed, without removing it")
     private boolean dryRun;
 
     public NotifyUnsubscribeCommand(Session session) {
@@ -34,7 +33,7 @@ public final class NotifyUnsubscribeCommand implements Verb {
         long edition = session.notifier().subscribers().edition();
         NotifierClient.Resubscribed left =
                 session.notifier().unsubscribe(name, new NotifierClient.Terms(edition, session.operator(), dryRun));
-        session.result(name + (dryRun ? " would be removed" : " is removed: edition " + left.edition()));
+        session.result(name + (dryRun ? " would be removed" : " was removed (edition " + left.edition() + ")"));
         return ExitCode.SUCCESS;
     }
 }

@@ -1,4 +1,4 @@
-/// `pgbaton notify`: who was told what, and who is to be.
+/// Commands that manage notifications: the delivery log, incidents, silences and subscriptions.
 @NullMarked
 package io.pgbaton.cli.notify;
 

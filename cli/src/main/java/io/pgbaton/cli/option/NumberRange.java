@@ -2,15 +2,15 @@ package io.pgbaton.cli.option;
 
 import io.pgbaton.cli.outcome.CommandFailed;
 
-/// Numbers that options take: what makes no sense is refused, with the range that does.
+/// Validates the range of a numeric option.
 public final class NumberRange {
 
     private NumberRange() {}
 
-    /// Fails as bad use of `option`.
+    /// Returns `value`, or fails with a usage error that names `option` and its valid range.
     public static int within(String option, int value, int least, int most) {
         if (value < least || value > most) {
-            String range = most == Integer.MAX_VALUE ? "it is " + least + " or more" : least + " to " + most;
+            String range = most == Integer.MAX_VALUE ? "must be at least " + least : "must be between " + least + " and " + most;
             throw CommandFailed.badConfig(option + " " + value + " is out of range: " + range);
         }
         return value;

@@ -9,12 +9,12 @@ import java.time.OffsetDateTime;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
 
-/// A moment as a person writes it: 03:00 (the next one), 2026-11-27T03:00 (here), 2026-11-27T03:00:00Z.
+/// Parses a time option: `03:00` (its next occurrence), `2026-11-27T03:00` (local time) or `2026-11-27T03:00:00Z`.
 public final class PointInTime {
 
     private PointInTime() {}
 
-    /// Fails as bad use of `option`.
+    /// Returns the instant, or fails with a usage error that names `option`.
     public static Instant parse(String option, String written, Instant now, ZoneId zone) {
         String text = written.strip().replace(' ', 'T');
         try {
@@ -27,7 +27,7 @@ public final class PointInTime {
                     : LocalDateTime.parse(text).atZone(zone).toInstant();
         } catch (DateTimeException e) {
             throw CommandFailed.badConfig(option + " " + written
-                    + ": a time such as 03:00, 2026-11-27T03:00 or 2026-11-27T03:00:00Z is expected");
+                    + ": expected a time such as 03:00, 2026-11-27T03:00 or 2026-11-27T03:00:00Z");
         }
     }
 

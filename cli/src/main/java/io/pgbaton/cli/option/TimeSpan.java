@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Lengths of time as a person writes them: 90s, 30min, 2h, 1d.
+/// Parses a duration option, such as `90s`, `30min`, `2h` or `1d`.
 public final class TimeSpan {
 
     private static final Pattern LENGTH = Pattern.compile("(\\d{1,6})(s|min|h|d)");
@@ -14,12 +14,12 @@ public final class TimeSpan {
 
     private TimeSpan() {}
 
-    /// Fails as bad use of `option`.
+    /// Returns the duration, or fails with a usage error that names `option`.
     public static Duration parse(String option, String length) {
         Matcher matcher = LENGTH.matcher(length);
         if (!matcher.matches() || Long.parseLong(matcher.group(1)) == 0) {
             throw CommandFailed.badConfig(
-                    option + " " + length + ": a number with s, min, h or d is expected, such as 2h");
+                    option + " " + length + ": expected a positive number followed by s, min, h or d, such as 2h");
         }
         long number = Long.parseLong(matcher.group(1));
         Duration parsed = switch (matcher.group(2)) {
@@ -29,7 +29,7 @@ public final class TimeSpan {
             default -> Duration.ofDays(number);
         };
         if (parsed.compareTo(LONGEST) > 0) {
-            throw CommandFailed.badConfig(option + " " + length + " is out of range: 1s to " + LONGEST.toDays() + "d");
+            throw CommandFailed.badConfig(option + " " + length + " is out of range: must be between 1s and " + LONGEST.toDays() + "d");
         }
         return parsed;
     }

@@ -3,13 +3,13 @@ package io.pgbaton.cli.option;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/// What `--wait` says, in seconds: looked at before anything is asked of anybody.
+/// Converts the value of `--wait` during parsing, so that an invalid value is rejected before any request is sent.
 public final class WaitSeconds implements ITypeConverter<Integer> {
 
-    /// repmgr's `--wait` without a number: as long as it usually takes at most.
-    public static final String AS_USUAL = "as usual";
+    /// The fallback value for `--wait` without a number, as in repmgr. It selects the command's default timeout.
+    public static final String AS_USUAL = "the default";
 
-    /// A week: who waits longer than that has gone home.
+    /// One week.
     private static final int LONGEST = 7 * 24 * 3600;
 
     @Override
@@ -18,7 +18,7 @@ public final class WaitSeconds implements ITypeConverter<Integer> {
             return -1;
         }
         if (!value.matches("\\d{1,6}") || Integer.parseInt(value) > LONGEST) {
-            throw new TypeConversionException(value + " is no number of seconds from 0 to " + LONGEST);
+            throw new TypeConversionException(value + " is not a number of seconds between 0 and " + LONGEST);
         }
         return Integer.valueOf(value);
     }

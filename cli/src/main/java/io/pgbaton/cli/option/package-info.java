@@ -1,4 +1,4 @@
-/// Values that options take: numbers in a range, lengths of time, points in time. What makes no sense is refused.
+/// Parsers for option values: numeric ranges, durations and times.
 @NullMarked
 package io.pgbaton.cli.option;
 

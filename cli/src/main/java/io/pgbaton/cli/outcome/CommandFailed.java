@@ -2,7 +2,7 @@ package io.pgbaton.cli.outcome;
 
 import java.io.Serial;
 
-/// Ends a command: `message` is one line that says what is wrong and what to do.
+/// Aborts a command with an exit code. The message is one line that states the problem and how to fix it.
 public final class CommandFailed extends RuntimeException {
 
     @Serial

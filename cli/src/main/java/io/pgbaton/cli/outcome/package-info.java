@@ -1,4 +1,4 @@
-/// How a command ends: with one of repmgr's exit codes and, when not well, one line that says why.
+/// Command results: repmgr-compatible exit codes, and failures with a one-line message.
 @NullMarked
 package io.pgbaton.cli.outcome;
 

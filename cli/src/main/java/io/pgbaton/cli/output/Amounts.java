@@ -1,6 +1,6 @@
 package io.pgbaton.cli.output;
 
-/// Sizes as `pg_size_pretty` writes them, and durations in the unit that a person would say.
+/// Formats sizes as `pg_size_pretty` does, and durations in a readable unit.
 public final class Amounts {
 
     private static final String[] UNITS = {"bytes", "kB", "MB", "GB", "TB", "PB", "EB"};
@@ -10,7 +10,7 @@ public final class Amounts {
     public static String bytes(long bytes) {
         long amount = bytes;
         int unit = 0;
-        // pg_size_pretty changes the unit at 10 of the next one, so that two digits are always shown.
+        // pg_size_pretty switches to the next unit at 10 of that unit, so at least two digits are shown.
         while (amount >= 10 * 1024 && unit < UNITS.length - 1) {
             amount = (amount / 512 + 1) / 2;
             unit++;

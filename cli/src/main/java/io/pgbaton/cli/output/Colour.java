@@ -1,6 +1,6 @@
 package io.pgbaton.cli.output;
 
-/// What a line is worth a second look for.
+/// The ANSI color that highlights a line by severity.
 public enum Colour {
     NONE(""),
     GOOD("\u001b[32m"),

@@ -3,12 +3,12 @@ package io.pgbaton.cli.output;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Lines of comma-separated values (RFC 4180): a quote within a field is doubled.
+/// Formats lines of comma-separated values (RFC 4180). A quote within a field is doubled.
 public final class Csv {
 
     private Csv() {}
 
-    /// Quotes only what has to be, so that a plain field looks as repmgr writes it.
+    /// Quotes fields only where necessary, to match repmgr's output.
     public static String line(Object... fields) {
         return Stream.of(fields)
                 .map(String::valueOf)
@@ -16,7 +16,7 @@ public final class Csv {
                 .collect(Collectors.joining(","));
     }
 
-    /// Every field in quotes, as repmgr has it for `node status` and `node check`.
+    /// Quotes every field, as repmgr does for `node status` and `node check`.
     public static String quotedLine(Object... fields) {
         return Stream.of(fields).map(String::valueOf).map(Csv::quoted).collect(Collectors.joining(","));
     }

@@ -1,10 +1,9 @@
 package io.pgbaton.cli.output;
 
-/// How many columns of a terminal a text takes: Chinese, Japanese and Korean letters and emoji take two, marks
-/// on the letter before them none.
+/// Measures text in terminal columns. CJK characters and emoji take two columns, and combining marks take none.
 final class DisplayWidth {
 
-    /// Below are only letters of one column.
+    /// Every code point below this one takes one column.
     private static final int FIRST_MARK = 0x300;
 
     private DisplayWidth() {}
@@ -13,7 +12,7 @@ final class DisplayWidth {
         return text.codePoints().map(DisplayWidth::of).sum();
     }
 
-    /// As much of its beginning as `columns` hold; no letter is cut in two.
+    /// Returns the longest prefix that fits in `columns` without splitting a character.
     static String cut(String text, int columns) {
         int end = 0;
         int left = columns;
@@ -38,7 +37,7 @@ final class DisplayWidth {
         };
     }
 
-    /// Unicode's East Asian Width, W and F.
+    /// Whether the code point has the Unicode East Asian Width W or F.
     private static boolean isWide(int letter) {
         return isWithin(letter, 0x1100, 0x115F)
                 || isWithin(letter, 0x2E80, 0x303E)

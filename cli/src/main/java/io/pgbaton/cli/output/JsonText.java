@@ -4,7 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import io.pgbaton.contracts.json.JsonCodec;
 import java.io.UncheckedIOException;
 
-/// The services' records as the services write them, indented for a reader.
+/// Formats a value as indented JSON, with the same mapping as the services.
 public final class JsonText {
 
     private JsonText() {}

@@ -2,10 +2,10 @@ package io.pgbaton.cli.output;
 
 import java.util.Arrays;
 
-/// Numbers as a line of bars, the largest of them as high as a line is; a blank for one that is not known.
+/// Renders numbers as a line of bars, scaled to the largest number. An unknown value is a blank.
 public final class Sparkline {
 
-    /// Stands for a number that is not known.
+    /// Marks an unknown value.
     public static final long UNKNOWN = -1;
 
     private static final String BARS = "▁▂▃▄▅▆▇█";
@@ -19,7 +19,7 @@ public final class Sparkline {
         return line.toString();
     }
 
-    /// The lowest bar is for nothing alone.
+    /// The lowest bar is reserved for zero.
     private static char bar(long number, long most) {
         if (number <= 0) {
             return number == UNKNOWN ? ' ' : BARS.charAt(0);

@@ -4,7 +4,7 @@ import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
 
-/// A table as psql and repmgr print them: names, a rule, one line a row.
+/// A table in the style of psql and repmgr: a header, a separator line, and one line per row.
 public final class Table {
 
     private final List<String> names;

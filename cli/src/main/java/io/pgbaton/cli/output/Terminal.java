@@ -2,18 +2,19 @@ package io.pgbaton.cli.output;
 
 import java.util.Map;
 
-/// Where the output goes: a terminal of some width, or (`columns` 0) a file or a pipe that gets plain, full lines.
+/// The output device. `columns` is the terminal width, or 0 for a file or pipe, which gets plain, untruncated
+/// lines.
 public record Terminal(int columns, boolean coloured) {
 
     private static final int NARROWEST = 40;
-    /// Of a terminal that does not say how wide it is: nothing is cut.
+    /// The width of a terminal that does not report one. Lines are not truncated.
     private static final int UNKNOWN_WIDTH = Integer.MAX_VALUE;
 
     private static final int NARROWEST_PART = 20;
     private static final int WIDEST_PART = 120;
 
-    /// `columns` is what the launcher found out, empty when standard output is no terminal. Asking the JVM for its
-    /// console would load a line editor.
+    /// Creates a terminal from the width that the launcher script detected, which is empty if stdout is not a
+    /// terminal. `System.console()` is avoided because it loads a line editor.
     public static Terminal of(String columns, Map<String, String> environment) {
         if (columns.isEmpty()) {
             return plain();
@@ -31,19 +32,20 @@ public record Terminal(int columns, boolean coloured) {
         return columns > 0;
     }
 
-    /// What a terminal leaves beside `taken` columns, within reason; `usual` for a file, or when that is unknown.
+    /// Returns the width that remains after `used` columns, clamped to a sensible range. Returns `fallback` for a
+    /// file or a terminal of unknown width.
     public int widthBeside(int taken, int usual) {
         return columns == 0 || columns == UNKNOWN_WIDTH
                 ? usual
                 : Math.clamp(columns - taken, NARROWEST_PART, WIDEST_PART);
     }
 
-    /// Cuts to the width of a terminal; a file keeps everything.
+    /// Truncates the line to the terminal width. Output to a file is never truncated.
     String fit(String line) {
         return columns == 0 || DisplayWidth.of(line) <= columns ? line : DisplayWidth.cut(line, columns - 1) + "…";
     }
 
-    /// One line that is no row of a table.
+    /// Truncates and colors a line outside a table.
     public String line(Colour colour, String text) {
         return paint(colour, fit(text));
     }

@@ -5,7 +5,7 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 
-/// Times in the reader's zone. Written out by hand: `DateTimeFormatter` would cost a tenth of the start-up.
+/// Formats times in the user's time zone. It avoids `DateTimeFormatter`, which would add about 10% to startup time.
 public final class Times {
 
     private final ZoneId zone;
@@ -27,7 +27,7 @@ public final class Times {
         return pad(text, local.getNano() / 1_000_000, 3) + offset(local);
     }
 
-    /// `2026-11-23 05:04:05`: as repmgr's CSV has it, without an offset.
+    /// `2026-11-23 05:04:05`, without an offset, as in repmgr's CSV output.
     public String bare(Instant at) {
         return plain(at.atZone(zone));
     }

@@ -1,4 +1,4 @@
-/// How values look as text: tables, sizes, times, JSON.
+/// Output formatting: tables, sizes, times, CSV and JSON.
 @NullMarked
 package io.pgbaton.cli.output;
 

@@ -4,8 +4,8 @@ import io.pgbaton.contracts.fleet.Reach;
 import io.pgbaton.contracts.id.NodeId;
 import org.jspecify.annotations.Nullable;
 
-/// Whether the host of node `from` reaches node `to`: its server and its agent, which are null while nobody says.
-/// `why` is why nobody does.
+/// Whether the host of node `from` can reach the server and the agent of node `to`. If no result is available,
+/// `server` and `agent` are null and `why` gives the reason.
 record Cell(
         NodeId from,
         NodeId to,
@@ -14,7 +14,7 @@ record Cell(
         Reach.@Nullable Way agent,
         @Nullable String why) {
 
-    /// repmgr's marks and numbers, the best first.
+    /// repmgr's symbols and CSV codes, from best to worst.
     enum Mark {
         REACHED("*", 0),
         FAILED("x", -1),
@@ -41,7 +41,8 @@ record Cell(
         return new Cell(from, to, Mark.UNKNOWN, null, null, why);
     }
 
-    /// A target that the answer does not name is one its agent has not read of.
+    /// Extracts the result for node `to`. A node is missing from the response if the agent's view does not contain
+    /// it yet.
     static Cell of(Reach reach, NodeId to) {
         return reach.targets().stream()
                 .filter(target -> target.node().equals(to))
@@ -56,7 +57,7 @@ record Cell(
                 .orElseGet(() -> unknown(
                         reach.from(),
                         to,
-                        "the agent of node " + reach.from() + " knows no node " + to + ": it is behind with its view"));
+                        "the agent of node " + reach.from() + " does not know node " + to + " because its view is out of date"));
     }
 
     Cell better(Cell other) {

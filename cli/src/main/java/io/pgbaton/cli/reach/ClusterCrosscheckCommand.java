@@ -10,18 +10,18 @@ import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/// `pgbaton cluster crosscheck`: who reaches whom, also as seen through the other agents.
+/// `pgbaton cluster crosscheck`: tests connectivity between nodes, and also queries each agent through the others.
 @Command(
         name = "crosscheck",
         description = {
-            "Shows which node reaches which, as cluster matrix does, and asks every agent also through every other one: "
-                    + "a node that cannot be reached from here still counts. Of several answers the best is shown."
+            "Tests connectivity between all nodes, like cluster matrix, but also queries each agent through every other agent. This covers nodes that are unreachable from this host. If results differ, the best one is shown.",
+            "Rows are source nodes and columns are target nodes: * is reachable, x is unreachable, ? is unknown."
         },
         footer = {
             "",
             "Examples:",
-            "  pgbaton cluster crosscheck orders            a table: rows from, columns to; * reached, x not, ? unknown",
-            "  pgbaton cluster crosscheck orders --csv      from,to,status with repmgr's 0, -1, -2",
+            "  pgbaton cluster crosscheck orders",
+            "  pgbaton cluster crosscheck orders --csv",
             "  pgbaton cluster crosscheck -f /etc/pgbaton/agent.conf --json"
         })
 public final class ClusterCrosscheckCommand implements Verb {

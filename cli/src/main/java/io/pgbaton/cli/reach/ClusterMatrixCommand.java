@@ -10,18 +10,18 @@ import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/// `pgbaton cluster matrix`: who reaches whom, as each agent says itself.
+/// `pgbaton cluster matrix`: tests connectivity between nodes by querying each agent directly.
 @Command(
         name = "matrix",
         description = {
-            "Shows which node reaches which: its server, by a whole login, and its agent. Every agent is asked, tries all "
-                    + "lines from its host, and says what is in the way. Nothing is changed, and no SSH is needed."
+            "Tests connectivity between all nodes of a cluster. Each agent logs in to every PostgreSQL server, contacts every agent, and reports the reason for any failure. Nothing is changed, and SSH is not required.",
+            "Rows are source nodes and columns are target nodes: * is reachable, x is unreachable, ? is unknown."
         },
         footer = {
             "",
             "Examples:",
-            "  pgbaton cluster matrix orders            a table: rows from, columns to; * reached, x not, ? unknown",
-            "  pgbaton cluster matrix orders --csv      from,to,status with repmgr's 0, -1, -2",
+            "  pgbaton cluster matrix orders",
+            "  pgbaton cluster matrix orders --csv",
             "  pgbaton cluster matrix -f /etc/pgbaton/agent.conf --json"
         })
 public final class ClusterMatrixCommand implements Verb {

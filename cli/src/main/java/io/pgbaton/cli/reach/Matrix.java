@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/// The cells as a table, rows from and columns to, with what is wrong below it.
+/// Prints connectivity results as a table of source rows and target columns, followed by the issues.
 final class Matrix {
 
     private final List<Member> members;
@@ -28,14 +28,14 @@ final class Matrix {
     }
 
     static final class Form {
-        @Option(names = "--csv", description = "from,to,status as repmgr writes them: 0 reached, -1 failed, -2 unknown")
+        @Option(names = "--csv", description = "Print from,to,status in repmgr's CSV format: 0 is reachable, -1 unreachable, -2 unknown")
         boolean csv;
 
-        @Option(names = "--json", description = "the cells, with the reasons")
+        @Option(names = "--json", description = "Print the results and failure reasons as JSON")
         boolean json;
     }
 
-    /// Prints it. Anything that is not reached, or not known, is an issue.
+    /// Prints the matrix. Every failed or unknown connection is an issue.
     ExitCode show(Form form, Session session) {
         PrintWriter out = session.screen().out();
         if (form.json) {
@@ -76,12 +76,12 @@ final class Matrix {
         return members.stream().flatMap(this::issuesOf).toList();
     }
 
-    /// What one sentence says of a whole row is said once.
+    /// Returns the issues of one row. A reason that applies to several cells is reported once.
     private Stream<String> issuesOf(Member from) {
         Stream<String> unknown = of(from).map(Cell::why)
                 .filter(Objects::nonNull)
                 .distinct()
-                .map(why -> from.name() + " does not say what it reaches: " + why);
+                .map(why -> "no connectivity results from " + from.name() + ": " + why);
         Stream<String> failed = of(from).flatMap(
                         cell -> Stream.of(blocked(cell, "server", cell.server()), blocked(cell, "agent", cell.agent()))
                                 .filter(Predicate.not(String::isEmpty)));
@@ -91,7 +91,7 @@ final class Matrix {
     private String blocked(Cell cell, String what, Reach.@Nullable Way way) {
         return way == null || way.open()
                 ? ""
-                : name(cell.from()) + " does not reach the " + what + " of " + name(cell.to()) + ": "
+                : name(cell.from()) + " cannot reach the " + what + " of " + name(cell.to()) + ": "
                         + Objects.requireNonNullElse(way.why(), "no reason was given");
     }
 

@@ -11,15 +11,15 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// One node of the cluster, with the agent to ask.
+/// A node of the cluster and the client for its agent.
 record Member(NodeId node, NodeProfile profile, AgentClient agent) {
 
     String name() {
         return profile.name();
     }
 
-    /// By the view in force. Where lines are broken the failover service may be out of reach, too: then by the
-    /// monitor's picture.
+    /// Returns the members of the current view. Falls back to the monitor service, because a network problem may
+    /// also make the failover service unreachable.
     static List<Member> of(ClusterId cluster, Session session) {
         List<Member> members;
         try {

@@ -13,7 +13,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Supplier;
 
-/// Asks the agents of a cluster what their hosts reach, all at once.
+/// Queries the agents of a cluster in parallel for their connectivity results.
 final class ReachQuery {
 
     private final ClusterId cluster;
@@ -24,19 +24,19 @@ final class ReachQuery {
         this.members = members;
     }
 
-    /// What one agent said of node `from`, or why it said nothing.
+    /// The connectivity report for one node, or the reason why there is none.
     private sealed interface Said {}
 
     private record Heard(Reach reach) implements Said {}
 
     private record Nothing(String why) implements Said {}
 
-    /// Each agent by itself.
+    /// Queries each agent directly.
     List<Cell> direct() {
         return cells(ask(directly()));
     }
 
-    /// Each agent by itself and by way of every other one that answers; the best of what is said counts.
+    /// Queries each agent directly and through every other responsive agent, and keeps the best result.
     List<Cell> crosswise() {
         Map<NodeId, List<Said>> said = ask(directly());
         List<Member> answering = members.stream()
@@ -66,16 +66,16 @@ final class ReachQuery {
 
     private Said relayed(Member member, Member via) {
         return checked(
-                member, () -> via.agent().reach(member.node()), via.name() + ", asked for " + member.name() + ",");
+                member, () -> via.agent().reach(member.node()), "the agent of " + member.name() + " (via " + via.name() + ")");
     }
 
-    /// The address of an agent may lead to somebody else's.
+    /// Runs the query and verifies who responded, because a misconfigured URL can lead to another node's agent.
     private Said checked(Member member, Supplier<Reach> question, String who) {
         try {
             Reach reach = question.get();
             return reach.cluster().equals(cluster) && reach.from().equals(member.node())
                     ? new Heard(reach)
-                    : new Nothing(who + " answered as node " + reach.from() + " of cluster " + reach.cluster()
+                    : new Nothing(who + " responded as node " + reach.from() + " of cluster " + reach.cluster()
                             + ": correct its advertised_url");
         } catch (CommandFailed e) {
             return new Nothing(e.line());

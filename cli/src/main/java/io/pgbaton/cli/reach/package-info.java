@@ -1,4 +1,4 @@
-/// Who reaches whom in a cluster: `cluster matrix` and `cluster crosscheck`.
+/// Connectivity tests between nodes: `cluster matrix` and `cluster crosscheck`.
 @NullMarked
 package io.pgbaton.cli.reach;
 

@@ -6,7 +6,7 @@ import io.pgbaton.cli.session.Session;
 import io.pgbaton.contracts.report.Copying;
 import org.jspecify.annotations.Nullable;
 
-/// How far a clone is: a bar that is drawn over and over on a terminal, a line every tenth percent elsewhere.
+/// Shows the progress of a clone: a bar on a terminal, or otherwise one line for every 10%.
 final class CloneProgressBar {
 
     private static final String REST_OF_LINE = "\u001b[K";
@@ -36,7 +36,7 @@ final class CloneProgressBar {
         }
     }
 
-    /// Makes room for the next line.
+    /// Erases the bar so that the next line can be printed.
     void clear() {
         if (drawn) {
             session.draw("\r" + REST_OF_LINE);

@@ -8,16 +8,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/// Which node is meant: the one numbered or named, else the one of this host's agent.conf.
+/// Selects a node by ID or name. The default is the node in this host's agent.conf.
 public final class NodeChoice {
 
-    @Option(names = "--node-id", paramLabel = "N", description = "the node, as its agent.conf numbers it")
+    @Option(names = "--node-id", paramLabel = "N", description = "Node ID (default: node_id in agent.conf)")
     private @Nullable Integer nodeId;
 
-    @Option(names = "--node-name", paramLabel = "NAME", description = "the node, as its agent.conf names it")
+    @Option(names = "--node-name", paramLabel = "NAME", description = "Node name")
     private @Nullable String nodeName;
 
-    /// Only a name has to be asked for: of the failover service.
+    /// Returns the selected node. Contacts the failover service only to resolve a name.
     public NodeId of(Session session) {
         if (nodeName == null) {
             return session.nodeOrOwn(nodeId);
@@ -28,7 +28,7 @@ public final class NodeChoice {
         return named(nodeName, session.failover().view(session.requiredCluster()));
     }
 
-    /// The member of this name or number.
+    /// Returns the member with this name or ID.
     public static NodeId named(String word, ClusterView view) {
         return view.members().stream()
                 .filter(member -> member.profile().name().equals(word)
@@ -36,13 +36,13 @@ public final class NodeChoice {
                 .map(ClusterView.Member::node)
                 .findFirst()
                 .orElseThrow(() -> CommandFailed.badConfig(
-                        "cluster " + view.cluster() + " has no node \"" + word + "\": it has " + namesOf(view)));
+                        "cluster " + view.cluster() + " has no node \"" + word + "\"; known nodes: " + namesOf(view)));
     }
 
     private static String namesOf(ClusterView view) {
         List<String> names = view.members().stream()
                 .map(member -> member.profile().name() + " (" + member.node() + ")")
                 .toList();
-        return names.isEmpty() ? "none yet" : String.join(", ", names);
+        return names.isEmpty() ? "none" : String.join(", ", names);
     }
 }

@@ -5,7 +5,7 @@ import io.pgbaton.cli.outcome.ExitCode;
 import io.pgbaton.cli.output.Amounts;
 import io.pgbaton.contracts.request.RequestStatus;
 
-/// A request about one node, which either ends well or not: no half-way as a switchover has.
+/// A request that either succeeds or fails. Unlike a switchover, it has no partial outcome.
 public record NodeRequest(OperatorRequest request, ExitCode whenFailed, ExitCode whenRefused, String whenDone) {
 
     public NodeRequest(OperatorRequest request, ExitCode whenFailed, String whenDone) {
@@ -35,9 +35,9 @@ public record NodeRequest(OperatorRequest request, ExitCode whenFailed, ExitCode
             case RUNNING ->
                 throw new CommandFailed(
                         whenFailed,
-                        request.name() + " is still going on after "
+                        request.name() + " is still running after "
                                 + Amounts.millis(ended.after().toMillis())
-                                + ": follow it with pgbaton cluster event --cluster " + request.cluster());
+                                + ": follow its progress with pgbaton cluster event --cluster " + request.cluster());
         };
     }
 }

@@ -4,5 +4,8 @@ import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.request.Request;
 import java.time.Duration;
 
-/// What is asked for: `name` is how a person calls it, `patience` how long it usually takes at most.
+/// A request to the failover service.
+///
+/// @param name the description used in messages
+/// @param defaultTimeout how long to wait if `--wait` does not specify a value
 public record OperatorRequest(String name, ClusterId cluster, Request.Wish wish, Duration patience) {}

@@ -5,10 +5,10 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/// The options of every command that asks the failover service for something.
+/// The options shared by all commands that submit a request to the failover service.
 public final class RequestOptions {
 
-    @Option(names = "--dry-run", description = "check and say what would happen; change nothing")
+    @Option(names = "--dry-run", description = "Check the preconditions and show what would happen, without changing anything")
     private boolean dryRun;
 
     @Option(
@@ -17,10 +17,10 @@ public final class RequestOptions {
             arity = "0..1",
             fallbackValue = WaitSeconds.AS_USUAL,
             converter = WaitSeconds.class,
-            description = "how long to follow it; the request itself goes on after that")
+            description = "Seconds to wait for completion; the request keeps running after that")
     private @Nullable Integer waitSeconds;
 
-    @Option(names = "--json", description = "no steps; the request's record when it has ended")
+    @Option(names = "--json", description = "Print the final status as JSON instead of each step")
     private boolean json;
 
     public boolean isDryRun() {

@@ -11,7 +11,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
 
-/// Asks the failover service for something and follows it to its end, showing each step as it happens.
+/// Submits a request to the failover service, and prints each step until the request completes.
 public final class RequestRunner {
 
     private static final Duration SOON = Duration.ofMillis(150);
@@ -33,12 +33,13 @@ public final class RequestRunner {
         this.partOfMore = partOfMore;
     }
 
-    /// With `--json` it prints nothing: the record of the whole command comes in the end.
+    /// Creates a runner for one step of a larger command. With `--json` it prints nothing, because the command
+    /// prints its own result.
     public static RequestRunner asPartOfMore(Session session, FailoverClient failover, RequestOptions options) {
         return new RequestRunner(session, failover, options, true);
     }
 
-    /// How it stood when it ended, or (state RUNNING) when patience did.
+    /// The final status of a request. Its state is RUNNING if the wait timed out.
     public record Ended(RequestStatus status, Duration after) {
 
         public String lastStep() {
@@ -75,7 +76,7 @@ public final class RequestRunner {
         return options.isDryRun();
     }
 
-    /// The last line of a result for a person; `--json` has said it already.
+    /// Prints the final line of human-readable output. Does nothing with `--json`.
     public void conclude(String line) {
         if (!options.isJson()) {
             session.screen().out().println(line);
@@ -99,7 +100,7 @@ public final class RequestRunner {
                 if (e.exitCode() != ExitCode.CONNECTION) {
                     throw e;
                 }
-                // The request is on the bus: a failover service that comes back goes on with it.
+                // The request is stored in Kafka, so the failover service resumes it after a restart.
                 if (reachable) {
                     session.progress("pgbaton: " + e.line() + " (still waiting)");
                 }
@@ -114,7 +115,7 @@ public final class RequestRunner {
             Thread.sleep(length);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new CommandFailed(ExitCode.INTERNAL, "interrupted; the request goes on");
+            throw new CommandFailed(ExitCode.INTERNAL, "interrupted; the request continues in the background");
         }
     }
 }

@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 
-/// Shows each step of a request once, with its time and how long after the first it was, and how far a clone is.
+/// Prints each step of a request once, with its timestamp and elapsed time, and shows the progress of a clone.
 final class StepPrinter {
 
     private final Session session;
@@ -26,7 +26,7 @@ final class StepPrinter {
         if (shown < steps.size() || status.copying() == null) {
             bar.clear();
         }
-        // A restarted service may know fewer steps than were shown already.
+        // A restarted service may report fewer steps than were already printed.
         while (shown < steps.size()) {
             RequestStatus.Step step = steps.get(shown);
             shown++;
@@ -37,7 +37,7 @@ final class StepPrinter {
         bar.show(status.copying());
     }
 
-    /// Nothing is drawn after this.
+    /// Removes the progress bar after the last step.
     void end() {
         bar.clear();
     }

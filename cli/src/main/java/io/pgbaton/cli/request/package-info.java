@@ -1,4 +1,4 @@
-/// What an operator asks of the failover service, about which node, followed to its end.
+/// Submits operator requests to the failover service and reports their progress.
 @NullMarked
 package io.pgbaton.cli.request;
 

@@ -5,18 +5,18 @@ import io.pgbaton.cli.session.AgentConf;
 import java.util.Map;
 import java.util.Optional;
 
-/// Which roles an agent.conf names, and where its server is: `login` of `conninfo`, and `replication`, which is
-/// mostly the same.
+/// The roles and the server that an agent.conf specifies. `login` is the user in `conninfo`, and `replication` is
+/// usually the same role.
 record AgentRoles(String login, String replication, String database, String port) {
 
     static AgentRoles of(AgentConf conf) {
         String conninfo = conf.setting("conninfo")
                 .orElseThrow(
-                        () -> CommandFailed.badConfig(conf.file() + " has no conninfo: it names the role to make"));
+                        () -> CommandFailed.badConfig(conf.file() + " has no conninfo, which specifies the role to create"));
         Map<String, String> words = ConninfoWords.of(conf, conninfo);
         String login = Optional.ofNullable(words.get("user"))
                 .orElseThrow(() -> CommandFailed.badConfig(
-                        conf.file() + ": conninfo names no user, and the role to make is that of conninfo"));
+                        conf.file() + ": conninfo has no user, which specifies the role to create"));
         return new AgentRoles(
                 login,
                 conf.setting("replication_user").orElse(login),
@@ -24,7 +24,7 @@ record AgentRoles(String login, String replication, String database, String port
                 words.getOrDefault("port", "5432"));
     }
 
-    /// By the local socket, as whoever runs this, or as `superuser`.
+    /// Returns a connection string for the local socket, as `superuser` or else as the current user.
     String localConninfo(Optional<String> superuser) {
         return "dbname=" + value(database) + " port=" + value(port)
                 + superuser.map(user -> " user=" + value(user)).orElse("");

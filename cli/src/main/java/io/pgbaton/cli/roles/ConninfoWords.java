@@ -7,7 +7,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/// `host`, `port`, `user` and `dbname` of an agent.conf's `conninfo`, in either form that libpq takes.
+/// Extracts `host`, `port`, `user` and `dbname` from `conninfo`, in libpq's keyword/value or URI format.
 public final class ConninfoWords {
 
     private ConninfoWords() {}
@@ -16,7 +16,8 @@ public final class ConninfoWords {
         return conninfo.startsWith("postgres") ? ofUri(conf, conninfo) : ofPairs(conninfo);
     }
 
-    /// As libpq reads `keyword = value` pairs: a value in quotes may hold blanks, a backslash escapes.
+    /// Parses `keyword = value` pairs as libpq does: a quoted value may contain spaces, and a backslash escapes the
+    /// next character.
     private static Map<String, String> ofPairs(String conninfo) {
         Map<String, String> words = new HashMap<>();
         int at = 0;
@@ -33,7 +34,7 @@ public final class ConninfoWords {
         return words;
     }
 
-    /// Answers where the value ends.
+    /// Reads one value into `value` and returns the position after it.
     private static int read(String text, int from, StringBuilder value) {
         boolean quoted = from < text.length() && text.charAt(from) == '\'';
         for (int i = quoted ? from + 1 : from; i < text.length(); i++) {
@@ -62,8 +63,8 @@ public final class ConninfoWords {
             }
             return words;
         } catch (IllegalArgumentException e) {
-            // never shown: the text may hold a password
-            throw CommandFailed.badConfig(conf.file() + ": conninfo is no connection string");
+            // Do not include the value in the message, because it may contain a password.
+            throw CommandFailed.badConfig(conf.file() + ": conninfo is not a valid connection string");
         }
     }
 }

@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/// Runs a script in one transaction.
+/// Runs a SQL script with `psql` in a single transaction.
 record Psql(String program, String conninfo) {
 
     private static final int PATIENCE_SECONDS = 30;
@@ -28,7 +28,7 @@ record Psql(String program, String conninfo) {
                 Files.deleteIfExists(output);
             }
         } catch (IOException e) {
-            throw CommandFailed.badConfig(program + " cannot be run: set pg_bindir in agent.conf, or PATH");
+            throw CommandFailed.badConfig("cannot run " + program + ": set pg_bindir in agent.conf, or add psql to PATH");
         }
     }
 
@@ -46,7 +46,7 @@ record Psql(String program, String conninfo) {
         try {
             if (!psql.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
                 psql.destroyForcibly();
-                throw failed(ExitCode.CONNECTION, "psql did not end within " + PATIENCE_SECONDS + " s");
+                throw failed(ExitCode.CONNECTION, "psql did not finish within " + PATIENCE_SECONDS + " s");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -58,12 +58,12 @@ record Psql(String program, String conninfo) {
             throw psql.exitValue() == NOT_CONNECTED
                     ? failed(
                             ExitCode.CONNECTION,
-                            said + ": be a superuser of it (sudo -u postgres), or say which, --superuser-conninfo")
+                            said + ": run as a database superuser (sudo -u postgres), or use --superuser-conninfo")
                     : failed(ExitCode.QUERY, said);
         }
     }
 
-    /// The line that says what is wrong; file and line of a script that is gone are of no use.
+    /// Returns the first error message, without the name and line number of the temporary script.
     private static String firstError(String output) {
         return output.lines()
                 .filter(line -> line.contains("ERROR:") || line.contains("error:") || line.contains("FATAL:"))
@@ -73,6 +73,6 @@ record Psql(String program, String conninfo) {
     }
 
     private static CommandFailed failed(ExitCode code, String why) {
-        return new CommandFailed(code, "the roles were not made: " + why);
+        return new CommandFailed(code, "failed to create the roles: " + why);
     }
 }

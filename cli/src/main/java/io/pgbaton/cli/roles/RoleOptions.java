@@ -11,36 +11,34 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/// `--create-roles`, and as whom.
+/// The `--create-roles` option and its connection options.
 public final class RoleOptions {
 
     @Option(
             names = "--create-roles",
-            description = "make the roles of this host's agent.conf on its server, with the rights an agent needs and "
-                    + "no others, and end: do that before the agents are started. With --dry-run, print the SQL")
+            description = "Create the roles named in this host's agent.conf, with only the privileges that the agent needs, and exit. Run this before starting the agents. With --dry-run, print the SQL")
     private boolean createRoles;
 
     @Option(
             names = {"-S", "--superuser"},
             paramLabel = "USER",
-            description = "make them as this superuser (default: named as you are), by the local socket")
+            description = "Superuser that creates the roles over the local socket (default: the current user)")
     private @Nullable String superuser;
 
     @Option(
             names = "--superuser-conninfo",
             paramLabel = "CONNINFO",
-            description = "make them over this connection instead; without a password, which psql finds in a passfile")
+            description = "Connection string for creating the roles. Omit the password; psql reads it from the password file")
     private @Nullable String conninfo;
 
     public boolean isAsked() {
         if (!createRoles && (superuser != null || conninfo != null)) {
-            throw CommandFailed.badConfig("--superuser and --superuser-conninfo go with --create-roles: nothing else"
-                    + " connects to a server");
+            throw CommandFailed.badConfig("--superuser and --superuser-conninfo require --create-roles: no other operation connects to PostgreSQL");
         }
         return createRoles;
     }
 
-    /// `sql` is what `psql` gets, and got unless it was a dry run.
+    /// The result for `--json`. `sql` is the script, which is not run in a dry run.
     record Created(String login, String replication, String database, String sql, boolean dryRun) {}
 
     public ExitCode create(Session session, RequestOptions options) {
@@ -64,8 +62,8 @@ public final class RoleOptions {
         String both = roles.login().equals(roles.replication()) ? "" : " and " + roles.replication();
         session.screen()
                 .out()
-                .println("done: " + roles.login() + both + " may do what an agent needs in " + roles.database()
-                        + ". Give it a password (\\password in psql) and every node a passfile, then start the agent");
+                .println("done: created " + roles.login() + both + " with the privileges that the agent needs in " + roles.database()
+                        + ". Set a password (\\password in psql), add it to the password file on every node, then start the agent");
         return ExitCode.SUCCESS;
     }
 }

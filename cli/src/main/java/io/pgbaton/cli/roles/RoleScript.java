@@ -3,11 +3,11 @@ package io.pgbaton.cli.roles;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The SQL that makes an agent's roles, with what the agent needs and nothing else. It may be run again: what is there
-/// stays. Functions are granted in the database that it is run in, which is that of `conninfo`.
+/// Generates the idempotent SQL that creates the agent's roles with minimal privileges. Function privileges are
+/// granted in the current database, which is the one in `conninfo`.
 record RoleScript(AgentRoles roles) {
 
-    /// What the agent does with each is in docs/installing.md, which has the same list.
+    /// Returns the grants. `docs/installation/agents.md` has the same list and explains each one.
     static List<String> grants(String role) {
         return List.of(
                 "GRANT pg_monitor, pg_checkpoint, pg_signal_backend TO " + role + ";",
@@ -24,7 +24,7 @@ record RoleScript(AgentRoles roles) {
 
     String sql() {
         List<String> lines = new ArrayList<>();
-        lines.add("-- run by psql as a superuser, in the database of conninfo");
+        lines.add("-- Run with psql as a superuser, in the database that conninfo specifies.");
         lines.addAll(check());
         lines.addAll(made(roles.login()));
         lines.addAll(grants(identifier(roles.login())));
@@ -34,15 +34,15 @@ record RoleScript(AgentRoles roles) {
         return String.join("\n", lines) + "\n";
     }
 
-    /// Before PostgreSQL 15 neither ALTER SYSTEM nor CHECKPOINT can be granted.
+    /// Rejects a standby, and versions before PostgreSQL 15, where ALTER SYSTEM and CHECKPOINT cannot be granted.
     private static List<String> check() {
         return List.of(
                 "DO $check$ BEGIN",
                 "    IF pg_catalog.pg_is_in_recovery() THEN",
-                "        RAISE 'this server is a standby: make the roles on the primary, standbys get them by themselves';",
+                "        RAISE 'this server is a standby: create the roles on the primary, which replicates them to the standbys';",
                 "    END IF;",
                 "    IF pg_catalog.current_setting('server_version_num')::integer < 150000 THEN",
-                "        RAISE 'PostgreSQL % lets only a superuser do what an agent does: createuser --superuser --replication',",
+                "        RAISE 'PostgreSQL % requires the agent to be a superuser: use createuser --superuser --replication',",
                 "            pg_catalog.current_setting('server_version');",
                 "    END IF;",
                 "END $check$;");

@@ -1,4 +1,4 @@
-/// The roles that agents log in with, made by `psql` of this host: nothing else of the command line speaks to a server.
+/// Creates the agent's PostgreSQL roles with the local `psql`. No other CLI code connects to PostgreSQL.
 @NullMarked
 package io.pgbaton.cli.roles;
 

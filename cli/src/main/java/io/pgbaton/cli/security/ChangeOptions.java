@@ -2,13 +2,13 @@ package io.pgbaton.cli.security;
 
 import picocli.CommandLine.Option;
 
-/// The options of every command that changes files of the fleet.
+/// The options shared by all commands that modify certificates, keys or tokens.
 public final class ChangeOptions {
 
-    @Option(names = "--dry-run", description = "say what would be done; change nothing")
+    @Option(names = "--dry-run", description = "Show what would be done, without changing anything")
     private boolean dryRun;
 
-    @Option(names = "--json", description = "for programs")
+    @Option(names = "--json", description = "Print the result as JSON")
     private boolean json;
 
     public boolean isDryRun() {

@@ -6,7 +6,7 @@ import io.pgbaton.cli.session.Session;
 import java.util.ArrayList;
 import java.util.List;
 
-/// What a command does, a line each: it is said and done, or only said.
+/// Applies the changes of a command and reports each on one line. In a dry run it only reports them.
 public final class Changes {
 
     private final Session session;
@@ -14,7 +14,7 @@ public final class Changes {
     private final List<String> done = new ArrayList<>();
     private final List<String> next = new ArrayList<>();
 
-    /// As `--json` has it: what was done, or would be, and what is left for a person.
+    /// The result for `--json`: the changes that were or would be made, and the remaining manual steps.
     record Changed(List<String> done, List<String> next, boolean dryRun) {}
 
     public Changes(Session session, ChangeOptions options) {
@@ -22,7 +22,7 @@ public final class Changes {
         this.options = options;
     }
 
-    /// `says` is what there is afterwards.
+    /// Runs `action`, unless this is a dry run, and reports `description`.
     public void make(String says, Runnable deed) {
         if (!options.isDryRun()) {
             deed.run();
@@ -33,14 +33,14 @@ public final class Changes {
         }
     }
 
-    /// Why nothing had to be done. Programs see that nothing was.
+    /// Reports why no change was needed. The JSON output omits the reason.
     void skip(String why) {
         if (!options.isJson()) {
             session.result(why);
         }
     }
 
-    /// What is left to do, in this order.
+    /// Adds a manual step. Steps are printed in the order they were added.
     public void then(String step) {
         next.add(step);
     }
@@ -58,7 +58,7 @@ public final class Changes {
             session.result("dry run: nothing was changed");
         }
         if (!next.isEmpty() && !session.isTerse()) {
-            session.result("next:");
+            session.result("Next steps:");
             for (int number = 1; number <= next.size(); number++) {
                 session.result("  " + number + ". " + next.get(number - 1));
             }

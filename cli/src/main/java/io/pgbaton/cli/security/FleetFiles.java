@@ -11,15 +11,16 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.nio.file.attribute.UserPrincipalNotFoundException;
 
-/// The fleet's folder, and the files beside the certificates in it.
+/// File operations on the CA directory and its subdirectories.
 final class FleetFiles {
 
-    /// Each service has a user of its own, as its unit says: `pgbaton-monitor`.
+    /// Each service runs as a dedicated user, such as `pgbaton-monitor`, as specified in its systemd unit.
     private static final String USERS = "pgbaton-";
 
     private FleetFiles() {}
 
-    /// The fleet's own. Root's lets the services pass, each to the folder that is its own, and see no other.
+    /// Creates the CA directory. If root owns it, services can traverse it to reach their own subdirectory, but
+    /// cannot list it.
     static void create(Path folder) {
         make(folder, () -> {
             PrivateFile.createFolder(folder);
@@ -29,7 +30,7 @@ final class FleetFiles {
         });
     }
 
-    /// One in it, of the service that renews what is there.
+    /// Creates a subdirectory owned by the service that renews the credentials in it.
     static void createFor(Identity.Kind service, Path folder) {
         make(folder, () -> {
             PrivateFile.createFolder(folder);
@@ -47,7 +48,7 @@ final class FleetFiles {
         void run() throws IOException;
     }
 
-    /// One that is there keeps its owner.
+    /// An existing directory keeps its owner.
     private static void make(Path folder, Making making) {
         if (Files.isDirectory(folder)) {
             return;
@@ -55,9 +56,9 @@ final class FleetFiles {
         try {
             making.run();
         } catch (UserPrincipalNotFoundException _) {
-            // that service runs on another host: it stays root's
+            // The service runs on another host, so root remains the owner.
         } catch (IOException e) {
-            throw new CredentialsProblem(folder + " cannot be made: " + e.getMessage());
+            throw new CredentialsProblem("cannot create " + folder + ": " + e.getMessage());
         }
     }
 
@@ -69,7 +70,7 @@ final class FleetFiles {
         try {
             PemFile.write(file, text);
         } catch (IOException e) {
-            throw new CredentialsProblem(file + " cannot be written: " + e.getMessage());
+            throw new CredentialsProblem("cannot write " + file + ": " + e.getMessage());
         }
     }
 
@@ -77,7 +78,7 @@ final class FleetFiles {
         try {
             Files.deleteIfExists(file);
         } catch (IOException e) {
-            throw new CredentialsProblem(file + " cannot be removed: " + e.getMessage());
+            throw new CredentialsProblem("cannot remove " + file + ": " + e.getMessage());
         }
     }
 
@@ -85,7 +86,7 @@ final class FleetFiles {
         try {
             PrivateFile.write(file, text.getBytes(StandardCharsets.US_ASCII));
         } catch (IOException e) {
-            throw new CredentialsProblem(file + " cannot be written: " + e.getMessage());
+            throw new CredentialsProblem("cannot write " + file + ": " + e.getMessage());
         }
     }
 }

@@ -11,7 +11,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/// Which fleet's files are meant.
+/// The `--folder` option, which selects the CA directory.
 public final class FleetOptions {
 
     static final String USUAL = "/etc/pgbaton/security";
@@ -19,7 +19,7 @@ public final class FleetOptions {
     @Option(
             names = "--folder",
             paramLabel = "DIR",
-            description = "the fleet's folder, as `security init` made it (PGBATON_SECURITY; " + USUAL + ")")
+            description = "CA directory created by `security init` (default: PGBATON_SECURITY, or " + USUAL + ")")
     private @Nullable Path folder;
 
     public SecurityFolder fleet(Session session) {
@@ -34,13 +34,14 @@ public final class FleetOptions {
         return Authority.open(fleet(session).authority(), InstantSource.system());
     }
 
-    /// `node/orders/1`, `service/monitor/s1`, `server/kafka-1`, `person/alice/operator/orders-*`.
+    /// Parses an identity, such as `node/orders/1`, `service/monitor/s1`, `server/kafka-1` or
+    /// `person/alice/operator/orders-*`.
     static Identity identity(String fleet, String words) {
         String uri = words.startsWith("pgbaton://") ? words : "pgbaton://" + fleet + "/" + words;
         return Identity.parse(uri)
                 .filter(identity -> identity.fleet().equals(fleet))
-                .orElseThrow(() -> CommandFailed.badConfig("\"" + words + "\" names no part of the fleet " + fleet
-                        + ": write such as node/orders/1, service/monitor/s1, server/kafka-1 or"
+                .orElseThrow(() -> CommandFailed.badConfig("\"" + words + "\" is not a valid identity in fleet " + fleet
+                        + ": expected a value such as node/orders/1, service/monitor/s1, server/kafka-1 or"
                         + " person/alice/operator/orders-*"));
     }
 }

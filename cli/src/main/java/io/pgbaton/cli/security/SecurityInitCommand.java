@@ -28,14 +28,12 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/// `pgbaton security init`: an authority, and credentials for all that is not a node.
+/// `pgbaton security init`: creates the CA and the credentials of every component except the nodes.
 @Command(
         name = "init",
         description = {
-            "Makes a fleet's authority, and beside it the certificates and keys of its services, of Kafka's brokers and of "
-                    + "a first administrator. Run it once, on the host of a failover service.",
-            "Nodes come later, each by a token of `pgbaton security join`. Was it interrupted, run it again: it ends what it "
-                    + "began."
+            "Creates the certificate authority (CA) of a fleet, and the certificates and keys for its services, its Kafka brokers and the first administrator. Run it once, on a failover service host.",
+            "Add nodes afterward with `pgbaton security join`. If this command is interrupted, run it again to finish the setup."
         },
         footer = {
             "",
@@ -49,14 +47,14 @@ public final class SecurityInitCommand implements Verb {
 
     private final Session session;
 
-    @Option(names = "--fleet", paramLabel = "NAME", required = true, description = "what to call it, such as prod")
+    @Option(names = "--fleet", paramLabel = "NAME", required = true, description = "Name of the fleet, such as prod")
     private String name = "";
 
     @Option(
             names = "--kafka",
             paramLabel = "HOST[:PORT]",
             split = ",",
-            description = "brokers that are to get certificates; none when others run Kafka")
+            description = "Kafka brokers to issue certificates for; omit if Kafka is managed separately")
     private List<String> brokers = new ArrayList<>();
 
     @Option(
@@ -64,21 +62,20 @@ public final class SecurityInitCommand implements Verb {
             paramLabel = "HOST",
             split = ",",
             description =
-                    "hosts of the failover, monitor and notifier services, this one first, by the names that others "
-                            + "call them (this host)")
+                    "Hosts of the failover, monitor and notifier services, as clients address them, with this host first (default: this host)")
     private List<String> services = new ArrayList<>();
 
     @Option(
             names = "--issuer",
             paramLabel = "URL[,URL]",
             description =
-                    "where nodes reach the failover service that enrols them (https://, the first host, port 8741)")
+                    "Failover service URL that nodes use to enroll (default: https://FIRST_HOST:8741)")
     private @Nullable String issuer;
 
     @Parameters(
             arity = "0..1",
             paramLabel = "DIR",
-            description = "where to make it (PGBATON_SECURITY; " + FleetOptions.USUAL + ")")
+            description = "CA directory to create (default: PGBATON_SECURITY, or " + FleetOptions.USUAL + ")")
     private @Nullable Path folder;
 
     @Mixin
@@ -95,8 +92,8 @@ public final class SecurityInitCommand implements Verb {
         boolean begun = Files.exists(unfinished(fleet));
         if (!begun && Files.exists(fleet.authority().certificates())) {
             throw CommandFailed.badConfig(
-                    fleet.path() + " has an authority already: `pgbaton security issue` adds parts,"
-                            + " `pgbaton security rotate` replaces keys");
+                    fleet.path() + " already contains a CA: use `pgbaton security issue` to add components,"
+                            + " or `pgbaton security rotate` to replace keys");
         }
         if (services.isEmpty()) {
             services = List.of(ownName());
@@ -105,26 +102,26 @@ public final class SecurityInitCommand implements Verb {
         List<Identity> parts = parts();
         requireReachable(address);
         Changes changes = new Changes(session, options);
-        changes.make("authority of " + name + " in " + fleet.authority().path(), () -> {
+        changes.make("create the CA of fleet " + name + " in " + fleet.authority().path(), () -> {
             FleetFiles.create(fleet.path());
             FleetFiles.write(unfinished(fleet), "`pgbaton security init` was interrupted: run it again\n");
-            // the one that enrols nodes
+            // The failover service owns the CA's files, because it enrolls nodes.
             FleetFiles.createFor(Identity.Kind.FAILOVER, fleet.authority().path());
             if (!begun || !Files.exists(fleet.authority().revoked())) {
                 Authority.create(fleet.authority(), name, InstantSource.system());
             } else if (!authority(fleet).fleet().equals(name)) {
-                throw CommandFailed.badConfig("the fleet that was begun in " + fleet.path() + " is called "
-                        + authority(fleet).fleet() + ": say --fleet "
+                throw CommandFailed.badConfig("the unfinished fleet in " + fleet.path() + " is named "
+                        + authority(fleet).fleet() + ": specify --fleet "
                         + authority(fleet).fleet());
             }
             FleetFiles.write(fleet.authority().issuer(), address + "\n");
         });
         for (Identity part : parts) {
             changes.make(
-                    "credentials of " + part.uri() + " in " + fleet.part(part).path(), () -> write(fleet, part));
+                    "create credentials for " + part.uri() + " in " + fleet.part(part).path(), () -> write(fleet, part));
         }
         changes.make(
-                "token of the first administrator, for " + FIRST_TOKEN.toDays() + " days, in " + fleet.adminToken(),
+                "create the first administrator's token, valid for " + FIRST_TOKEN.toDays() + " days, in " + fleet.adminToken(),
                 () -> {
                     FleetFiles.writeSecret(
                             fleet.adminToken(),
@@ -138,23 +135,24 @@ public final class SecurityInitCommand implements Verb {
         return changes.end();
     }
 
-    /// There for as long as something is missing. Nothing was carried anywhere until then.
+    /// Returns the marker file that exists until initialization completes. No credentials have been distributed
+    /// before then.
     private static Path unfinished(SecurityFolder fleet) {
         return fleet.path().resolve("init.unfinished");
     }
 
-    /// Before anything is made: an authority cannot be made twice.
+    /// Validates the addresses before anything is created, because a completed `init` cannot be repeated.
     private void requireReachable(String issuers) {
         for (String host : services) {
             if (!CertificateHosts.isHost(host)) {
                 throw CommandFailed.badConfig(
-                        "--services \"" + host + "\" is no host's name or address: others reach its services by it");
+                        "--services \"" + host + "\" is not a valid host name or IP address");
             }
         }
         for (String url : issuers.split(",", -1)) {
             if (!url.matches("https://[^/?#@]+/?")) {
                 throw CommandFailed.badConfig(
-                        "--issuer \"" + url + "\" is no address that nodes get keys from: write https://HOST:8741");
+                        "--issuer \"" + url + "\" is not a valid enrollment URL: expected https://HOST:8741");
             }
         }
     }
@@ -217,24 +215,23 @@ public final class SecurityInitCommand implements Verb {
         try {
             return InetAddress.getLocalHost().getHostName();
         } catch (UnknownHostException e) {
-            throw CommandFailed.badConfig("this host does not know its own name: say it with --services");
+            throw CommandFailed.badConfig("cannot determine the name of this host: specify it with --services");
         }
     }
 
     private void nextSteps(Changes changes, SecurityFolder fleet) {
         String first = services.getFirst();
         changes.then(
-                "in the services' files on " + first + ": pgbaton.security.credentials=" + fleet.path() + "/failover-"
-                        + first + " (monitor-" + first + ", notifier-" + first + "), and in failover.properties"
+                "On " + first + ", set pgbaton.security.credentials=" + fleet.path() + "/failover-"
+                        + first + " in failover.properties, and likewise monitor-" + first + " and notifier-" + first + " for the other services. In failover.properties, also set"
                         + " pgbaton.security.authority=" + fleet.authority().path()
-                        + " and quarkus.http.host, an address that nodes reach");
+                        + " and set quarkus.http.host to an address that the nodes can reach");
         if (services.size() > 1) {
-            changes.then("carry the folders that end with the name of another host there, give each to the user of its"
-                    + " service (chown -R pgbaton-monitor: ...), and remove them here");
+            changes.then("Copy the directories named after other hosts to those hosts, make each service's user the owner (chown -R pgbaton-monitor: ...), then delete them here");
         }
         if (!brokers.isEmpty()) {
-            changes.then("carry the brokers' folders to them, and set what `pgbaton security kafka` prints");
+            changes.then("Copy each broker's directory to that broker, and apply the settings that `pgbaton security kafka` prints");
         }
-        changes.then("for each node: pgbaton security join CLUSTER NODE");
+        changes.then("For each node, run: pgbaton security join CLUSTER NODE");
     }
 }

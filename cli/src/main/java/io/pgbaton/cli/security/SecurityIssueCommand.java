@@ -27,12 +27,11 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/// `pgbaton security issue`: the credentials of one part, made here and carried to it.
+/// `pgbaton security issue`: creates credentials on the CA host for manual distribution.
 @Command(
         name = "issue",
         description = {
-            "Makes a folder with the certificate and keys of one part, to be carried to its host: a service that is added, a "
-                    + "broker, a person, or a node whose host does not reach the failover service."
+            "Creates a directory with the certificate and keys of one component or user, for you to copy to its host. Use it for an additional service, a Kafka broker, a user, or a node that cannot reach the failover service."
         },
         footer = {
             "",
@@ -47,17 +46,17 @@ public final class SecurityIssueCommand implements Verb {
 
     @Parameters(
             paramLabel = "IDENTITY",
-            description = "who it is: node/CLUSTER/NUMBER, service/KIND/NAME, server/NAME or person/NAME/ROLE/CLUSTERS")
+            description = "Identity to certify: node/CLUSTER/NUMBER, service/KIND/NAME, server/NAME or person/NAME/ROLE/CLUSTERS")
     private String words = "";
 
     @Option(
             names = "--hosts",
             paramLabel = "HOST",
             split = ",",
-            description = "names and addresses by which others reach it")
+            description = "Host names and addresses for the certificate")
     private List<String> hosts = new ArrayList<>();
 
-    @Option(names = "--output", paramLabel = "DIR", description = "the folder to make (one in the fleet's)")
+    @Option(names = "--output", paramLabel = "DIR", description = "Directory to create (default: a subdirectory of the CA directory)")
     private @Nullable Path output;
 
     @Mixin
@@ -81,7 +80,7 @@ public final class SecurityIssueCommand implements Verb {
                 .orElseGet(() -> files.fleet(session).part(identity).path());
         requireFree(new CredentialsFolder(folder), identity);
         Changes changes = new Changes(session, options);
-        changes.make("credentials of " + identity.uri() + " in " + folder, () -> {
+        changes.make("create credentials for " + identity.uri() + " in " + folder, () -> {
             if (output == null && identity instanceof Identity.Service service) {
                 FleetFiles.createFor(service.kind(), folder);
             }
@@ -90,17 +89,18 @@ public final class SecurityIssueCommand implements Verb {
                     .add(
                             identity instanceof Identity.Node ? EventKind.NODE_ENROLLED : EventKind.ACCESS_GRANTED,
                             identity instanceof Identity.Node node ? node.cluster() : ClusterId.FLEET,
-                            session.operator() + " made credentials for " + identity.uri(),
+                            session.operator() + " issued credentials for " + identity.uri(),
                             Map.of("principal", session.operator(), "identity", identity.uri()));
         });
-        changes.then("carry the folder to its host, for the user that the program runs as, and remove it here");
+        changes.then("Copy the directory to its host, change its owner to the user that will use it, then delete it here");
         return changes.end();
     }
 
-    /// Nobody loses his keys to somebody else: a server may be called `monitor-s1`, as that service's folder is.
+    /// Prevents overwriting the keys of another identity. For example, a server named `monitor-s1` has the same
+    /// default directory as that service.
     private static void requireFree(CredentialsFolder folder, Identity identity) {
         if (Files.exists(new AuthorityFolder(folder.path()).key())) {
-            throw CommandFailed.badConfig(folder.path() + " is the authority's: say another folder with --output");
+            throw CommandFailed.badConfig(folder.path() + " contains the CA's key: choose another directory with --output");
         }
         if (!Files.exists(folder.certificate())) {
             return;
@@ -109,11 +109,11 @@ public final class SecurityIssueCommand implements Verb {
                 .filter(owner -> !isSame(owner, identity))
                 .ifPresent(owner -> {
                     throw CommandFailed.badConfig(
-                            folder.path() + " has the keys of " + owner.uri() + ": say another folder with --output");
+                            folder.path() + " contains the keys of " + owner.uri() + ": choose another directory with --output");
                 });
     }
 
-    /// A person may get another role.
+    /// Users are compared by name only, so that a user can be issued a different role.
     private static boolean isSame(Identity one, Identity other) {
         return one.equals(other)
                 || (one instanceof Identity.Person before
@@ -124,7 +124,7 @@ public final class SecurityIssueCommand implements Verb {
     private static void requireGrant(Identity.Person person) {
         if (AccessRole.named(person.role()).isEmpty()) {
             throw CommandFailed.badConfig(
-                    "there is no role \"" + person.role() + "\": viewer, operator and admin are there");
+                    "unknown role \"" + person.role() + "\": expected viewer, operator or admin");
         }
         try {
             new Grant(AccessRole.VIEWER, person.clusters());

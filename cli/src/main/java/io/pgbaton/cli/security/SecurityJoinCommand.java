@@ -22,12 +22,12 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/// `pgbaton security join`: lets one host become one node.
+/// `pgbaton security join`: creates a single-use token for enrolling a node.
 @Command(
         name = "join",
         description = {
-            "Prints a token by which one host becomes one node of the fleet: good once, for an hour.",
-            "Run it on the host of the authority, and `pgbaton node enrol --join TOKEN` on the node's."
+            "Prints a single-use token for enrolling one node. By default the token expires after one hour.",
+            "Run this command on the CA host, then run `pgbaton node enrol --join TOKEN` on the node's host."
         },
         footer = {
             "",
@@ -39,10 +39,10 @@ public final class SecurityJoinCommand implements Verb {
 
     private final Session session;
 
-    @Parameters(index = "0", paramLabel = "CLUSTER", description = "the node's cluster")
+    @Parameters(index = "0", paramLabel = "CLUSTER", description = "Cluster of the node")
     private String cluster = "";
 
-    @Parameters(index = "1", paramLabel = "NODE", description = "its node_id")
+    @Parameters(index = "1", paramLabel = "NODE", description = "Node ID (node_id in agent.conf)")
     private int node;
 
     @Option(
@@ -50,10 +50,10 @@ public final class SecurityJoinCommand implements Verb {
             paramLabel = "PATTERN",
             split = ",",
             description =
-                    "names and addresses that its certificate may have, * for anything (those that nobody else has)")
+                    "Host names and addresses allowed in the node's certificate; * matches any text (default: any that no other component uses)")
     private List<String> hosts = new ArrayList<>();
 
-    @Option(names = "--for", paramLabel = "LENGTH", description = "how long it is good: 90s, 30min, 2h, 1d (1h)")
+    @Option(names = "--for", paramLabel = "LENGTH", description = "Lifetime of the token, such as 90s, 30min, 2h or 1d (default: 1h)")
     private @Nullable String length;
 
     @Mixin
@@ -62,7 +62,7 @@ public final class SecurityJoinCommand implements Verb {
     @Mixin
     private ChangeOptions options = new ChangeOptions();
 
-    /// `token` is left out of a dry run.
+    /// The result for `--json`. `token` is null in a dry run.
     record Handed(
             ClusterId cluster,
             NodeId node,
@@ -87,7 +87,7 @@ public final class SecurityJoinCommand implements Verb {
                     .add(
                             EventKind.ACCESS_GRANTED,
                             joined,
-                            session.operator() + " made a join token for node " + number + " of " + joined + " until "
+                            session.operator() + " created a join token for node " + number + " of " + joined + ", valid until "
                                     + until,
                             Map.of("principal", session.operator(), "action", "join", "node", number.toString()));
         }
@@ -98,8 +98,8 @@ public final class SecurityJoinCommand implements Verb {
         if (token != null) {
             session.screen().out().println(token);
         }
-        session.progress((token == null ? "dry run: a token would be " : "") + "good once, until "
-                + session.screen().times().second(until) + ". On the host of node " + number + " of " + joined + ":"
+        session.progress((token == null ? "dry run: a token would be" : "The token is") + " valid for one use until "
+                + session.screen().times().second(until) + ". On the host of node " + number + " of " + joined + ", run:"
                 + " pgbaton node enrol --join TOKEN -f /etc/pgbaton/agent.conf");
         return ExitCode.SUCCESS;
     }

@@ -28,13 +28,12 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/// `pgbaton security kafka`: what each part may do there.
+/// `pgbaton security kafka`: prints or applies the Kafka ACLs and broker settings.
 @Command(
         name = "kafka",
         description = {
-            "Prints what Kafka has to be told: settings of the brokers, and who may do what, as lines for Kafka's own "
-                    + "programs.",
-            "With --apply it sets what can be set from here, as the fleet's administrator; it may be repeated."
+            "Prints the Kafka configuration that pgbaton needs: the broker settings, and the commands that create the ACLs and quotas.",
+            "With --apply, it creates the ACLs and quotas directly, using the administrator's certificate. It is safe to run again."
         },
         footer = {
             "",
@@ -49,35 +48,36 @@ public final class SecurityKafkaCommand implements Verb {
 
     private final Session session;
 
-    @Option(names = "--bus", paramLabel = "HOST:PORT[,...]", description = "Kafka's bootstrap servers")
+    @Option(names = "--bus", paramLabel = "HOST:PORT[,...]", description = "Kafka bootstrap servers")
     private @Nullable String bus;
 
     @Option(
             names = "--apply",
-            description = "set the rights and limits, and say what is left for the brokers' own files")
+            description = "Create the ACLs and quotas, and list the settings that must be changed on the brokers")
     private boolean apply;
 
     @Option(
             names = "--notifier-topic",
             paramLabel = "NAME",
             split = ",",
-            description = "topics of yours that subscriptions lead to: the notifier may write there, too")
+            description = "Additional topics that the notifier may write to, for subscriptions with a Kafka receiver")
     private List<String> notifierTopics = new ArrayList<>();
 
-    @Option(names = "--json", description = "for programs")
+    @Option(names = "--json", description = "Print the result as JSON")
     private boolean json;
 
     @Mixin
     private FleetOptions files = new FleetOptions();
 
-    /// `brokerSettings` are for each broker's own file: with `applied` those that a broker has otherwise.
+    /// The result for `--json`. `brokerSettings` belong in each broker's `server.properties`. If `applied` is true,
+    /// it lists only the settings that differ on a broker.
     record Told(List<String> brokerSettings, List<String> commands, boolean applied) {}
 
     public SecurityKafkaCommand(Session session) {
         this.session = session;
     }
 
-    /// For Kafka's own programs, of who has `folder`.
+    /// Returns the client properties that let Kafka's command-line tools use the credentials in `folder`.
     static String clientSettings(Path folder) {
         return "security.protocol=SSL\n" + files(new CredentialsFolder(folder.toAbsolutePath()));
     }
@@ -87,13 +87,13 @@ public final class SecurityKafkaCommand implements Verb {
                 + "\nssl.truststore.type=PEM\nssl.truststore.location=" + folder.authorities() + "\n";
     }
 
-    /// Kafka's pattern. The fleet's own topics mean something to who reads them.
+    /// Returns the ACLs. Topic names must be valid in Kafka, and the notifier must not write to pgbaton's internal
+    /// topics.
     private List<KafkaRight> rights() {
         for (String name : notifierTopics) {
             if (!name.matches("[A-Za-z0-9._-]{1,249}") || name.startsWith("pgbaton.")) {
                 throw CommandFailed.badConfig("--notifier-topic \"" + name
-                        + "\": the name of a topic of yours is expected, of A-Z, a-z, 0-9, ., _ and -; those that begin with"
-                        + " \"pgbaton.\" are the fleet's");
+                        + "\" is invalid: use only A-Z, a-z, 0-9, ., _ and -, and do not use the reserved prefix \"pgbaton.\"");
             }
         }
         return KafkaRights.all(notifierTopics);
@@ -124,14 +124,14 @@ public final class SecurityKafkaCommand implements Verb {
 
     private Told applied(CredentialsFolder admin) {
         if (bus == null) {
-            throw CommandFailed.badConfig("--apply needs --bus: which brokers?");
+            throw CommandFailed.badConfig("--apply requires --bus with the Kafka bootstrap servers");
         }
         List<KafkaRight> rights = rights();
         BusAddress address = new BusAddress(bus, BusSecurity.of(new LiveCredentials(admin)), Optional.empty());
         try (Admin client = Admin.create(ClientSettings.admin(address, "pgbaton-security"))) {
             return new Told(KafkaRights.apply(rights, client), List.of(), true);
         } catch (ExecutionException | TimeoutException | KafkaException e) {
-            throw new CommandFailed(ExitCode.CONNECTION, "Kafka at " + bus + " did not take it: " + BusProblem.of(e));
+            throw new CommandFailed(ExitCode.CONNECTION, "failed to configure Kafka at " + bus + ": " + BusProblem.of(e));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new CommandFailed(ExitCode.INTERNAL, "interrupted");
@@ -141,14 +141,14 @@ public final class SecurityKafkaCommand implements Verb {
     private void print(Told told) {
         var out = session.screen().out();
         if (told.applied()) {
-            out.println("done: rights and limits are set");
-            told.brokerSettings().forEach(line -> out.println("left for its own file, and a restart: " + line));
+            out.println("done: ACLs and quotas are applied");
+            told.brokerSettings().forEach(line -> out.println("set in server.properties and restart the broker: " + line));
             return;
         }
-        out.println("# in each broker's server.properties; its folder of `security init` is /etc/kafka/pgbaton there");
+        out.println("# Add to each broker's server.properties, after copying its credentials to /etc/kafka/pgbaton");
         told.brokerSettings().forEach(out::println);
         out.println();
-        out.println("# once, or `pgbaton security kafka --apply`");
+        out.println("# Run once, or use `pgbaton security kafka --apply`");
         told.commands().forEach(out::println);
     }
 }

@@ -35,15 +35,12 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/// `pgbaton security renew`: for parts whose programs do not do it themselves.
+/// `pgbaton security renew`: renews the certificates that are not renewed automatically.
 @Command(
         name = "renew",
         description = {
-            "Renews the certificates in the fleet's folder that are past two thirds of their life, or of an authority that is "
-                    + "about to go. Agents and services do that by themselves: this is for Kafka's brokers, and for persons.",
-            "On a host without the authority it asks the failover service, as they do: run it there daily, with the broker's "
-                    + "own folder. A person's certificate is renewed on the authority's host alone: what he may do is for "
-                    + "somebody to say again."
+            "Renews certificates that are past two thirds of their lifetime, or whose CA is being replaced. Agents and services renew automatically; use this command for Kafka brokers and users.",
+            "On a host without the CA, it requests the renewal from the failover service: run it daily on each broker, with --folder set to the broker's credentials. A user's certificate can be renewed only on the CA host, so that an administrator confirms the user's role."
         },
         footer = {
             "",
@@ -57,18 +54,17 @@ public final class SecurityRenewCommand implements Verb {
 
     private final Session session;
 
-    @Parameters(arity = "0..*", paramLabel = "PART", description = "folders in the fleet's, by name (all)")
+    @Parameters(arity = "0..*", paramLabel = "PART", description = "Subdirectories of the CA directory to renew (default: all)")
     private List<String> names = new ArrayList<>();
 
-    @Option(names = "--now", description = "also what is not due")
+    @Option(names = "--now", description = "Renew certificates even if they are not due")
     private boolean now;
 
     @Option(
             names = "--readmit",
             paramLabel = "LENGTH",
             description =
-                    "for so long (30min, 2h) also renew, for parts that ask, certificates that have ended: for a fleet that "
-                            + "was switched off. Revoke first what was stolen")
+                    "Allow components to renew expired certificates for this long, such as 30min or 2h. Use it after the fleet was shut down for a long time. Revoke compromised certificates first")
     private @Nullable String readmit;
 
     @Mixin
@@ -89,7 +85,7 @@ public final class SecurityRenewCommand implements Verb {
                 .filter(name -> parts.stream().noneMatch(part -> part.path().endsWith(name)))
                 .findFirst()
                 .ifPresent(name -> {
-                    throw CommandFailed.badConfig("there is no " + name + " in " + fleet.path());
+                    throw CommandFailed.badConfig("no credentials named " + name + " in " + fleet.path());
                 });
         Changes changes = new Changes(session, options);
         if (readmit != null) {
@@ -103,19 +99,19 @@ public final class SecurityRenewCommand implements Verb {
         }
         if (!persons.isEmpty()) {
             changes.end();
-            throw CommandFailed.badConfig("a person's certificate is renewed on the authority's host alone: run"
+            throw CommandFailed.badConfig("a user's certificate can be renewed only on the CA host: run"
                     + " `pgbaton security issue '" + persons.getFirst()
-                    + "' --output DIR` there, and carry the folder here");
+                    + "' --output DIR` there, then copy the directory to this host");
         }
         if (changes.isEmpty() && !options.isJson()) {
-            session.result("nothing is due");
+            session.result("no certificates are due for renewal");
         }
         return changes.end();
     }
 
     private void readmit(Changes changes, Duration length) {
         Authority authority = files.authority(session);
-        String what = "parts whose certificate has ended get a new one when they ask, until "
+        String what = "allow components to renew expired certificates until "
                 + session.screen().times().second(Instant.now().plus(length));
         changes.make(what, () -> {
             new Readmission(authority.folder(), authority.clock()).open(length);
@@ -128,11 +124,12 @@ public final class SecurityRenewCommand implements Verb {
         });
     }
 
-    /// Answers whose certificate is due and cannot be renewed here, as `security issue` takes it.
+    /// Renews the certificate if it is due. If it belongs to a user and cannot be renewed on this host, returns the
+    /// identity to pass to `security issue`.
     private Optional<String> renew(SecurityFolder fleet, CredentialsFolder part, Changes changes) {
         X509Certificate certificate = PemFile.certificates(part.certificate()).getFirst();
         Identity identity = Identity.of(certificate)
-                .orElseThrow(() -> CommandFailed.badConfig(part.certificate() + " is no certificate of a fleet"));
+                .orElseThrow(() -> CommandFailed.badConfig(part.certificate() + " is not a pgbaton certificate"));
         boolean hasAuthority = Files.exists(fleet.authority().key());
         TrustedAuthorities trusted = new TrustedAuthorities(
                 PemFile.certificates(hasAuthority ? fleet.authority().certificates() : part.authorities()), List.of());
@@ -142,7 +139,7 @@ public final class SecurityRenewCommand implements Verb {
         if (!hasAuthority && identity instanceof Identity.Person person) {
             return Optional.of("person/" + person.name() + "/" + person.role() + "/" + person.clusters());
         }
-        changes.make("new certificate of " + identity.uri() + " in " + part.path(), () -> {
+        changes.make("renew the certificate of " + identity.uri() + " in " + part.path(), () -> {
             if (hasAuthority) {
                 new NewCredentials(files.authority(session), NewCredentials.lifeOf(identity))
                         .write(identity, CertificateHosts.of(certificate), part.path());
@@ -150,14 +147,14 @@ public final class SecurityRenewCommand implements Verb {
                 new CredentialsFetch(new LiveCredentials(part), InstantSource.system())
                         .run(true)
                         .ifPresent(problem -> {
-                            throw new CommandFailed(ExitCode.CONNECTION, "not renewed: " + problem);
+                            throw new CommandFailed(ExitCode.CONNECTION, "renewal failed: " + problem);
                         });
             }
         });
         if (identity instanceof Identity.Server) {
             changes.then(
-                    "have " + part.path().getFileName() + " read it: a broker does when it is restarted, or told by"
-                            + " kafka-configs.sh (docs/security.md)");
+                    "Load the new certificate on " + part.path().getFileName() + ": restart the broker, or reload its keystore with"
+                            + " kafka-configs.sh (see docs/security/key-rotation.md)");
         }
         return Optional.empty();
     }

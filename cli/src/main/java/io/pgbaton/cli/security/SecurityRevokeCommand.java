@@ -23,27 +23,25 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/// `pgbaton security revoke`: what somebody stole counts no more.
+/// `pgbaton security revoke`: revokes certificates.
 @Command(
         name = "revoke",
         description = {
-            "Ends all certificates of one part, or one by its serial number, before their time. Nobody listens any more to who "
-                    + "has them; what they signed until now stands.",
-            "Parts on this host know it at once, all others within five minutes. The part itself needs new credentials: "
-                    + "`pgbaton security join`, or `issue`."
+            "Revokes all certificates of an identity, or one certificate by serial number. Other components then reject the certificates. Records signed before the revocation remain valid.",
+            "The revocation takes effect immediately on this host, and within five minutes elsewhere. To give the component new credentials, use `pgbaton security join` or `pgbaton security issue`."
         },
         footer = {
             "",
             "Examples:",
             "  pgbaton security revoke node/orders/1",
-            "  pgbaton security revoke person/alice/operator/orders-*     her tokens, too",
+            "  pgbaton security revoke person/alice/operator/orders-*    Also revokes the user's tokens",
             "  pgbaton security revoke 6f1c0e5a2b7d49d38a11c4e0f2b3a495"
         })
 public final class SecurityRevokeCommand implements Verb {
 
     private final Session session;
 
-    @Parameters(paramLabel = "IDENTITY|SERIAL", description = "as `security status` shows them")
+    @Parameters(paramLabel = "IDENTITY|SERIAL", description = "Identity or serial number, as shown by `security status`")
     private String who = "";
 
     @Mixin
@@ -71,23 +69,23 @@ public final class SecurityRevokeCommand implements Verb {
         List<BigInteger> serials = notRevoked(authority, identity);
         if (serials.isEmpty() && changes.isEmpty()) {
             throw CommandFailed.badConfig(
-                    identity.uri() + " has no certificate that counts: `pgbaton security status`");
+                    identity.uri() + " has no valid certificate: see `pgbaton security status`");
         }
         ClusterId cluster = identity instanceof Identity.Node node ? node.cluster() : ClusterId.FLEET;
         if (!serials.isEmpty()) {
-            // a thief may have had another one by then
+            // Look up the certificates again while revoking, because an attacker may have renewed one in the
+            // meantime.
             revoke(authority, changes, identity.uri(), cluster, () -> notRevoked(authority, identity));
         }
-        changes.then("connections to Kafka stay open, and its brokers look at no list of revoked certificates: restart"
-                + " them when somebody may flood the bus (docs/security.md)");
+        changes.then("Kafka does not check the revocation list or close existing connections. Restart the brokers if an attacker could flood Kafka (see docs/security/key-rotation.md)");
         return changes.end();
     }
 
-    /// First: or somebody enrols by it while the certificates are being revoked.
+    /// Withdraws the node's join token. This must happen first, or the token could be used during the revocation.
     private void withdraw(Authority authority, Changes changes, Identity.Node node) {
         JoinTokens tokens = new JoinTokens(authority.folder(), authority.clock());
         if (tokens.isOpen(node.cluster(), node.node())) {
-            changes.make("nobody becomes " + node.uri() + " by the join token that was open", () -> {
+            changes.make("withdraw the unused join token of " + node.uri(), () -> {
                 tokens.withdraw(node.cluster(), node.node());
                 new AuthorityJournal(authority.folder(), authority.clock())
                         .add(
@@ -99,7 +97,7 @@ public final class SecurityRevokeCommand implements Verb {
         }
     }
 
-    /// Of the certificates and login tokens that it got.
+    /// Returns the serial numbers of the identity's unrevoked certificates and access tokens.
     private static List<BigInteger> notRevoked(Authority authority, Identity identity) {
         List<BigInteger> serials = new ArrayList<>(new IssuedCertificates(authority.folder())
                 .notRevoked(identity).stream()
@@ -117,7 +115,7 @@ public final class SecurityRevokeCommand implements Verb {
     private void revoke(
             Authority authority, Changes changes, String whose, ClusterId cluster, Supplier<List<BigInteger>> serials) {
         changes.make(
-                whose + " counts no more: " + serials.get().size() + " not revoked until now",
+                "revoke " + whose + " (credentials affected: " + serials.get().size() + ")",
                 () -> new Revocation(authority, files.fleet(session), session.operator())
                         .run(serials, cluster, "the certificates of " + whose, Map.of("identity", whose)));
     }

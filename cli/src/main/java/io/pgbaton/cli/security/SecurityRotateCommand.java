@@ -28,38 +28,35 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/// `pgbaton security rotate`: replaces a key in three steps, while everything runs.
+/// `pgbaton security rotate`: replaces a key in three steps, without downtime.
 @Command(
         name = "rotate",
         description = {
-            "Replaces a key of the fleet while everything runs, in three steps: prepare makes the new one and has everybody "
-                    + "learn it, use begins to use it, finish ends the old one. Each may be repeated, and one that comes too "
-                    + "early is refused. No step moves a primary.",
-            "Without a step it says where things stand."
+            "Rotates a key without downtime, in three steps: `prepare` creates and distributes the new key, `use` starts signing with it, and `finish` revokes the old key. Each step is safe to repeat, and is refused if you run it too early. No step causes a failover.",
+            "Without STEP, it shows the state of the rotation."
         },
         footer = {
             "",
             "Examples:",
             "  pgbaton security rotate authority prepare",
             "  pgbaton security rotate decisions use",
-            "  pgbaton security rotate decisions finish       after a theft, right after use",
+            "  pgbaton security rotate decisions finish    If the key is compromised, run right after use",
             "  pgbaton security rotate heartbeats"
         })
 public final class SecurityRotateCommand implements Verb {
 
     private final Session session;
 
-    @Parameters(index = "0", paramLabel = "KEY", description = "authority, decisions, heartbeats or tokens")
+    @Parameters(index = "0", paramLabel = "KEY", description = "Key to rotate: authority (the CA), decisions, heartbeats or tokens")
     private String key = "";
 
-    @Parameters(index = "1", arity = "0..1", paramLabel = "STEP", description = "prepare, use or finish")
+    @Parameters(index = "1", arity = "0..1", paramLabel = "STEP", description = "Step to run: prepare, use or finish")
     private @Nullable String step;
 
     @Option(
             names = "--now",
             description =
-                    "do not wait until everybody knows the new key: for one that was stolen. Who does not know it yet is "
-                            + "not heard for some minutes")
+                    "Do not wait until the new key is distributed. Use this for a compromised key; components that lack the new key are cut off for a few minutes")
     private boolean now;
 
     @Mixin
@@ -72,7 +69,8 @@ public final class SecurityRotateCommand implements Verb {
         this.session = session;
     }
 
-    /// Of two who take the same step at once one would use a key that nobody has learnt.
+    /// Runs the step under a file lock. Two concurrent runs could otherwise activate a key that was never
+    /// distributed.
     @Override
     public ExitCode call() {
         SecurityFolder fleet = files.fleet(session);
@@ -85,19 +83,18 @@ public final class SecurityRotateCommand implements Verb {
                 return call(fleet);
             }
         } catch (OverlappingFileLockException _) {
-            // by this very program
+            // This process already holds the lock.
         } catch (IOException e) {
-            throw CommandFailed.badConfig("nothing can be changed in " + fleet.path() + ": " + e);
+            throw CommandFailed.badConfig("cannot modify " + fleet.path() + ": " + e);
         }
-        throw CommandFailed.badConfig("somebody else replaces a key at this moment: try again when he is done,"
-                + " `pgbaton security status` says how far he got");
+        throw CommandFailed.badConfig("another key rotation command is running: try again when it has finished, and check its progress with `pgbaton security status`");
     }
 
     private ExitCode call(SecurityFolder fleet) {
         KeyRotation rotation = rotation(fleet);
         Changes changes = new Changes(session, options);
         if (step == null) {
-            String stands = rotation.underWay().orElse("nothing is under way; next: prepare");
+            String stands = rotation.underWay().orElse("no rotation is in progress; next: prepare");
             changes.then(stands);
             return changes.end();
         }
@@ -107,7 +104,7 @@ public final class SecurityRotateCommand implements Verb {
             case "finish" -> rotation.finish();
             default ->
                 throw CommandFailed.badConfig(
-                        "there is no step \"" + step + "\": prepare, use and finish are, in this order");
+                        "unknown step \"" + step + "\": expected prepare, use or finish, in that order");
         };
         switch (wanted) {
             case RotationStep.Due(String says, Runnable deed) -> carryOut(changes, says, deed);
@@ -115,9 +112,9 @@ public final class SecurityRotateCommand implements Verb {
             case RotationStep.OutOfOrder(String says) -> throw CommandFailed.badConfig(says);
             case RotationStep.TooEarly(String says, Runnable deed) -> {
                 if (!now) {
-                    throw CommandFailed.badConfig(says + " (--now does it at once)");
+                    throw CommandFailed.badConfig(says + " (use --now to skip the wait)");
                 }
-                carryOut(changes, "at once, although " + says, deed);
+                carryOut(changes, "skip the wait, although " + says, deed);
             }
         }
         if (!options.isDryRun()) {
@@ -135,7 +132,7 @@ public final class SecurityRotateCommand implements Verb {
             case "tokens" -> new TokenRotation(fleet, clock);
             default ->
                 throw CommandFailed.badConfig(
-                        "there is no key \"" + key + "\": authority, decisions, heartbeats and tokens are");
+                        "unknown key \"" + key + "\": expected authority, decisions, heartbeats or tokens");
         };
     }
 
@@ -146,7 +143,7 @@ public final class SecurityRotateCommand implements Verb {
                     .add(
                             EventKind.KEY_ROTATED,
                             ClusterId.FLEET,
-                            session.operator() + " replaces the key of " + key + ", " + step + ": " + says,
+                            session.operator() + " ran step " + step + " of the " + key + " key rotation: " + says,
                             Map.of("principal", session.operator(), "key", key, "step", String.valueOf(step)));
         });
     }

@@ -32,22 +32,22 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/// `pgbaton security status`: who has what, and until when.
+/// `pgbaton security status`: lists certificates, tokens and key rotations.
 @Command(
         name = "status",
         description = {
-            "Shows the newest certificate of each part, open join tokens, who has a login token, and which keys are being "
-                    + "replaced. With a certificate that should have been renewed the exit status is 25."
+            "Shows the latest certificate of each identity, unused join tokens, access tokens, and key rotations in progress. Exits with status 25 if a certificate is overdue for renewal."
         },
         footer = {"", "Examples:", "  pgbaton security status", "  pgbaton security status --json"})
 public final class SecurityStatusCommand implements Verb {
 
-    /// A part that nobody has missed for so long is gone. It is shown, since it can still be revoked.
+    /// A component whose certificate expired longer ago than this is assumed to be retired, and does not affect the
+    /// exit status. It is still listed, because it can still be revoked.
     private static final Duration MISSED = Duration.ofDays(30);
 
     private final Session session;
 
-    @Option(names = "--json", description = "for programs")
+    @Option(names = "--json", description = "Print the status as JSON")
     private boolean json;
 
     @Mixin
@@ -55,7 +55,7 @@ public final class SecurityStatusCommand implements Verb {
 
     enum State {
         GOOD,
-        /// In the last ninth of its life: something keeps it from being renewed.
+        /// In the last ninth of its lifetime, which means that renewal is failing.
         LATE,
         ENDED,
         REVOKED
@@ -65,7 +65,7 @@ public final class SecurityStatusCommand implements Verb {
 
     record OpenJoin(ClusterId cluster, NodeId node, Instant until) {}
 
-    /// `rotations` are those under way, by key.
+    /// The result for `--json`. `rotations` maps each key that is being rotated to its progress.
     record Standing(
             String fleet,
             Instant authorityUntil,
@@ -150,7 +150,7 @@ public final class SecurityStatusCommand implements Verb {
     private void print(Standing standing) {
         var out = session.screen().out();
         var times = session.screen().times();
-        Table table = new Table("Identity", "Until", "State", "Serial");
+        Table table = new Table("Identity", "Expires", "State", "Serial");
         for (Issued one : standing.certificates()) {
             table.row(
                     one.state() == State.GOOD ? Colour.NONE : Colour.WARNING,
@@ -163,11 +163,11 @@ public final class SecurityStatusCommand implements Verb {
         table.print(out, session.screen().terminal());
         out.println();
         standing.joinTokens()
-                .forEach(open -> out.println("open join token: node " + open.node() + " of " + open.cluster()
-                        + ", until " + times.second(open.until())));
+                .forEach(open -> out.println("unused join token: node " + open.node() + " of " + open.cluster()
+                        + ", expires " + times.second(open.until())));
         standing.tokens()
-                .forEach(holder -> out.println("login token " + holder.serial() + ": " + holder.person() + ", "
-                        + holder.role() + " of " + holder.clusters() + ", until " + times.second(holder.until())));
-        standing.rotations().forEach((key, stands) -> out.println("being replaced: " + key + ", " + stands));
+                .forEach(holder -> out.println("access token " + holder.serial() + ": " + holder.person() + ", "
+                        + holder.role() + " of " + holder.clusters() + ", expires " + times.second(holder.until())));
+        standing.rotations().forEach((key, stands) -> out.println("rotation in progress: " + key + ", " + stands));
     }
 }

@@ -1,4 +1,4 @@
-/// The fleet's authority and what it issued, on the host that has them: nothing here asks a service.
+/// Commands that manage the CA, certificates, keys and access tokens.
 @NullMarked
 package io.pgbaton.cli.security;
 

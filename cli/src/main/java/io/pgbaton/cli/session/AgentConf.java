@@ -17,8 +17,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// What the command line wants of an agent's configuration: which cluster and which node this host has, and its
-/// `settings` as they are written. The agent itself checks the rest.
+/// The parts of an agent's configuration that the CLI needs: the local cluster and node, and the raw `settings`.
+/// The agent does the full validation.
 public record AgentConf(Path file, Optional<ClusterId> cluster, Optional<NodeId> node, Map<String, String> settings) {
 
     public AgentConf {
@@ -28,10 +28,10 @@ public record AgentConf(Path file, Optional<ClusterId> cluster, Optional<NodeId>
     private static final String HIDDEN = "********";
     private static final int LONGEST = 16_384;
     private static final int DEEPEST_INCLUDE = 10;
-    /// In a repmgr.conf there is a line for each; ours has them in one.
+    /// repmgr.conf repeats this setting, whereas agent.conf takes a comma-separated list.
     private static final String REPEATED = "tablespace_mapping";
 
-    /// Possessive, since a value may be long: a group that can give back recurses for each character.
+    /// Uses possessive quantifiers, because a backtracking group recurses for each character of a long value.
     private static final Pattern IN_PAIRS =
             Pattern.compile("(?i)((?:password|secret)\\s*=\\s*)(?:'(?:[^'\\\\]|\\\\.)*+'?|\"[^\"]*+\"?|[^\\s&]++)");
     private static final Pattern IN_URI = Pattern.compile("(//[^:@/\\s]*:).*@");
@@ -82,12 +82,12 @@ public record AgentConf(Path file, Optional<ClusterId> cluster, Optional<NodeId>
         if (!name.equals(REPEATED)) {
             String where = earlier.file().equals(setting.file()) ? "line " + earlier.line() : earlier.place();
             throw CommandFailed.badConfig(
-                    setting.place() + ": " + name + " is set already in " + where + ": take one of them out");
+                    setting.place() + ": " + name + " is already set in " + where + ": remove one of them");
         }
         settings.put(name, new Setting(earlier.value() + "," + setting.value(), earlier.file(), earlier.line()));
     }
 
-    /// What is not there, or not for this user, is passed over: the agent says what is wrong with it.
+    /// Returns the included files. Skips missing and unreadable files, which the agent reports.
     private static List<Path> included(Path from, String how, String value) {
         Path target = from.toAbsolutePath().resolveSibling(value);
         if (!how.equals("include_dir")) {
@@ -104,12 +104,12 @@ public record AgentConf(Path file, Optional<ClusterId> cluster, Optional<NodeId>
         }
     }
 
-    /// Empty when it is not there, or is left empty.
+    /// Returns the value, or empty if the setting is missing or blank.
     public Optional<String> setting(String name) {
         return Optional.ofNullable(settings.get(name)).filter(value -> !value.isEmpty());
     }
 
-    /// `name|value`, as repmgr dumps them, without passwords.
+    /// Returns `name|value` lines in repmgr's format, with passwords masked.
     public List<String> dump() {
         return settings.entrySet().stream()
                 .sorted(Map.Entry.comparingByKey())
@@ -124,7 +124,7 @@ public record AgentConf(Path file, Optional<ClusterId> cluster, Optional<NodeId>
                         .replaceAll("$1" + HIDDEN + "@");
     }
 
-    /// The agent refuses what is longer.
+    /// Truncates a value to the maximum length that the agent accepts.
     private static String shortened(String value) {
         return value.length() <= LONGEST ? value : value.substring(0, LONGEST) + "...";
     }
@@ -142,17 +142,17 @@ public record AgentConf(Path file, Optional<ClusterId> cluster, Optional<NodeId>
             return new NodeId(Integer.parseInt(setting.value()));
         } catch (IllegalArgumentException e) {
             throw CommandFailed.badConfig(setting.place() + ": node_id \"" + setting.value()
-                    + "\" is no node number: it is a whole number of 1 or more");
+                    + "\" is invalid: it must be a positive integer");
         }
     }
 
     private static List<String> linesOf(Path file) {
         try {
-            // Names and comments may be in any encoding; what is read here is ASCII.
+            // Names and comments may use any encoding. The settings read here are ASCII.
             return Files.readAllLines(file, StandardCharsets.ISO_8859_1);
         } catch (IOException e) {
             String why = Files.exists(file) ? "cannot be read" : "does not exist";
-            throw CommandFailed.badConfig("configuration file " + file + " " + why + ": give another with -f");
+            throw CommandFailed.badConfig("configuration file " + file + " " + why + ": specify another with -f");
         }
     }
 }

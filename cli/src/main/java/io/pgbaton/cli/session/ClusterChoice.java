@@ -5,17 +5,17 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Parameters;
 
-/// The one cluster a command is about.
+/// The optional `CLUSTER` argument of a command.
 public final class ClusterChoice {
 
-    @Parameters(arity = "0..1", paramLabel = "CLUSTER", description = "the cluster (default: that of --cluster or -f)")
+    @Parameters(arity = "0..1", paramLabel = "CLUSTER", description = "Cluster name (default: from --cluster or -f)")
     private @Nullable String cluster;
 
     public ClusterId in(Session session) {
         return cluster == null ? session.requiredCluster() : session.onlyCluster(cluster);
     }
 
-    /// Empty for the whole fleet.
+    /// Returns the selected cluster, or empty for all clusters.
     public Optional<ClusterId> orFleet(Session session) {
         return cluster == null ? session.cluster() : Optional.of(session.onlyCluster(cluster));
     }

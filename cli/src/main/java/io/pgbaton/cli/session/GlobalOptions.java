@@ -8,16 +8,15 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
 
-/// The options that stand before or after any verb.
-@Command(name = "pgbaton", description = "Shows and moves the primaries of a fleet of PostgreSQL clusters.")
+/// The options that every command accepts, before or after the verb.
+@Command(name = "pgbaton", description = "Manages high availability for a fleet of PostgreSQL clusters.")
 public final class GlobalOptions {
 
     @Option(
             names = {"-f", "--config-file"},
             paramLabel = "FILE",
             scope = ScopeType.INHERIT,
-            description = "this node's agent.conf: gives cluster and node. Without it: ./agent.conf, "
-                    + "/etc/pgbaton/agent.conf, ./repmgr.conf, /etc/repmgr.conf")
+            description = "Configuration file of the local node, which supplies the default cluster and node (default: the first of ./agent.conf, /etc/pgbaton/agent.conf, ./repmgr.conf, /etc/repmgr.conf)")
     @Nullable
     Path configFile;
 
@@ -25,7 +24,7 @@ public final class GlobalOptions {
             names = "--cluster",
             paramLabel = "NAME",
             scope = ScopeType.INHERIT,
-            description = "the cluster that is meant")
+            description = "Cluster to operate on")
     @Nullable
     String cluster;
 
@@ -33,7 +32,7 @@ public final class GlobalOptions {
             names = "--monitor-url",
             paramLabel = "URL[,URL]",
             scope = ScopeType.INHERIT,
-            description = "the monitor service, several tried in turn (PGBATON_MONITOR_URL; http://127.0.0.1:8742)")
+            description = "Monitor service URLs, tried in order (default: PGBATON_MONITOR_URL, or http://127.0.0.1:8742)")
     @Nullable
     String monitorUrl;
 
@@ -41,7 +40,7 @@ public final class GlobalOptions {
             names = "--failover-url",
             paramLabel = "URL[,URL]",
             scope = ScopeType.INHERIT,
-            description = "the failover service, several tried in turn (PGBATON_FAILOVER_URL; http://127.0.0.1:8741)")
+            description = "Failover service URLs, tried in order (default: PGBATON_FAILOVER_URL, or http://127.0.0.1:8741)")
     @Nullable
     String failoverUrl;
 
@@ -49,8 +48,7 @@ public final class GlobalOptions {
             names = "--token-file",
             paramLabel = "FILE",
             scope = ScopeType.INHERIT,
-            description = "the token that says who you are (PGBATON_TOKEN, PGBATON_TOKEN_FILE, PGBATON_TOKEN_COMMAND; "
-                    + "~/.config/pgbaton/token)")
+            description = "File with your access token (default: PGBATON_TOKEN, PGBATON_TOKEN_FILE, PGBATON_TOKEN_COMMAND, or ~/.config/pgbaton/token)")
     @Nullable
     Path tokenFile;
 
@@ -58,8 +56,7 @@ public final class GlobalOptions {
             names = "--credentials",
             paramLabel = "FOLDER",
             scope = ScopeType.INHERIT,
-            description = "the fleet's authorities, for https, and your certificate if you have one "
-                    + "(PGBATON_CREDENTIALS; ~/.config/pgbaton)")
+            description = "Directory with the CA certificates for HTTPS and, optionally, your client certificate (default: PGBATON_CREDENTIALS, or ~/.config/pgbaton)")
     @Nullable
     Path credentials;
 
@@ -67,37 +64,37 @@ public final class GlobalOptions {
             names = "--notifier-url",
             paramLabel = "URL[,URL]",
             scope = ScopeType.INHERIT,
-            description = "the notifier, several tried in turn (PGBATON_NOTIFIER_URL; http://127.0.0.1:8743)")
+            description = "Notifier URLs, tried in order (default: PGBATON_NOTIFIER_URL, or http://127.0.0.1:8743)")
     @Nullable
     String notifierUrl;
 
     @Option(
             names = {"-q", "--quiet"},
             scope = ScopeType.INHERIT,
-            description = "errors and results only, no progress")
+            description = "Print only results and errors")
     boolean quiet;
 
     @Option(
             names = {"-t", "--terse"},
             scope = ScopeType.INHERIT,
-            description = "no lists of issues and no hints")
+            description = "Omit issue lists and hints")
     boolean terse;
 
     @Option(
             names = {"-v", "--verbose"},
             scope = ScopeType.INHERIT,
-            description = "say also which file and which services are used")
+            description = "Also print the configuration file and service URLs in use")
     boolean verbose;
 
     @Option(
             names = {"-L", "--log-level"},
             paramLabel = "LEVEL",
             scope = ScopeType.INHERIT,
-            description = "repmgr's: DEBUG is --verbose, WARNING and above --quiet, what is between is as usual")
+            description = "Log level, as in repmgr: DEBUG equals --verbose, and WARNING or higher equals --quiet")
     @Nullable
     Level level;
 
-    /// repmgr's, in its order.
+    /// repmgr's log levels, in increasing severity.
     enum Level {
         DEBUG,
         INFO,
@@ -128,29 +125,29 @@ public final class GlobalOptions {
             },
             hidden = true,
             scope = ScopeType.INHERIT,
-            description = "repmgr's: by what it reaches a server")
+            description = "Accepted for repmgr compatibility; connection options are ignored")
     List<String> connection = new ArrayList<>();
 
     @Option(
             names = "--dump-config",
-            description = "without a command: what the configuration file says, name|value, secrets hidden")
+            description = "Print the settings of the configuration file as name|value, with secrets masked, and exit")
     boolean dumpConfig;
 
-    @Option(names = "--version-number", description = "without a command: the version as a number, 1.2.3 as 10203")
+    @Option(names = "--version-number", description = "Print the version as a number (10203 for 1.2.3) and exit")
     boolean versionNumber;
 
     @Option(
             names = {"-?", "--help"},
             usageHelp = true,
             scope = ScopeType.INHERIT,
-            description = "this text")
+            description = "Show this help and exit")
     boolean help;
 
     @Option(
             names = {"-V", "--version"},
             versionHelp = true,
             scope = ScopeType.INHERIT,
-            description = "pgbaton's version")
+            description = "Print the version and exit")
     boolean version;
 
     boolean isQuiet() {
@@ -161,11 +158,10 @@ public final class GlobalOptions {
         return verbose || level == Level.DEBUG;
     }
 
-    /// A word on options of repmgr that have nothing to do here.
+    /// Prints a notice if any of repmgr's connection options were specified.
     public void remark(Session session) {
         if (!connection.isEmpty()) {
-            session.progress("-d, -h, -p, -U, -R, -D, -b: not needed, nothing connects to a server from here; -f,"
-                    + " --cluster and --node-id say which is meant");
+            session.progress("-d, -h, -p, -U, -R, -D and -b are ignored because this command does not connect to PostgreSQL; select the node with -f, --cluster and --node-id");
         }
     }
 

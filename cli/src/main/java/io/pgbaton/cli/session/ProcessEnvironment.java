@@ -6,13 +6,13 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.Map;
 
-/// What the process was started in.
+/// The environment variables, working directory and output streams of the process.
 public record ProcessEnvironment(Map<String, String> environment, Path directory, Screen screen) {
 
     public ProcessEnvironment {
         environment = Map.copyOf(environment);
     }
 
-    /// Where a command writes, and how.
+    /// The output streams and their formatting settings.
     public record Screen(PrintWriter out, PrintWriter err, Terminal terminal, Times times) {}
 }

@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// What a verb works with. Nothing is read or connected before it is asked for.
+/// The context of a command: configuration, service clients and output. Files and connections are opened lazily.
 public final class Session {
 
     private final GlobalOptions options;
@@ -39,12 +39,12 @@ public final class Session {
         return process.screen();
     }
 
-    /// What the process was started with.
+    /// Returns the environment variables.
     public Map<String, String> environment() {
         return process.environment();
     }
 
-    /// The repmgr.conf that is meant: the option's file, else the one here, else the host's.
+    /// Returns the repmgr.conf from `-f`, the working directory or `/etc`, in that order.
     public Path repmgrConf() {
         if (options.configFile != null) {
             return options.configFile;
@@ -53,10 +53,10 @@ public final class Session {
                 .filter(Files::isReadable)
                 .findFirst()
                 .orElseThrow(() ->
-                        CommandFailed.badConfig("which repmgr.conf? there is none here nor in /etc: give it with -f"));
+                        CommandFailed.badConfig("no repmgr.conf found in the current directory or /etc: specify it with -f"));
     }
 
-    /// The cluster that the command names; a configuration file is not asked.
+    /// Returns the cluster from `--cluster`, ignoring the configuration file.
     public Optional<ClusterId> namedCluster() {
         return Optional.ofNullable(options.cluster).map(Session::parseCluster);
     }
@@ -69,7 +69,7 @@ public final class Session {
         return new FailoverClient(addresses("failover", options.failoverUrl, "http://127.0.0.1:8741"), login());
     }
 
-    /// A node's own agent, at the address that it gave itself.
+    /// Returns a client for the node's agent, at its advertised URL.
     public AgentClient agent(NodeProfile profile) {
         return new AgentClient(profile, login());
     }
@@ -83,7 +83,8 @@ public final class Session {
         return known;
     }
 
-    /// The folder that is named, else the user's own if it has the fleet's authorities.
+    /// Returns the configured credentials directory, or else the user's default directory if it has CA
+    /// certificates.
     private Optional<CredentialsFolder> credentials() {
         String named = process.environment().getOrDefault("PGBATON_CREDENTIALS", "");
         if (options.credentials != null || !named.isEmpty()) {
@@ -98,17 +99,17 @@ public final class Session {
         return new NotifierClient(addresses("notifier", options.notifierUrl, "http://127.0.0.1:8743"), login());
     }
 
-    /// The cluster that is meant: the option's, else the configuration file's.
+    /// Returns the cluster from `--cluster`, or else from the configuration file.
     public Optional<ClusterId> cluster() {
         return options.cluster == null
                 ? agentConf().flatMap(AgentConf::cluster)
                 : Optional.of(parseCluster(options.cluster));
     }
 
-    /// The cluster named as the command's word, unless `--cluster` names another one.
+    /// Parses a positional cluster name. Fails if `--cluster` specifies a different cluster.
     public ClusterId onlyCluster(String name) {
         if (options.cluster != null && !options.cluster.equals(name)) {
-            throw CommandFailed.badConfig(name + " and --cluster " + options.cluster + ": give one of them");
+            throw CommandFailed.badConfig(name + " and --cluster " + options.cluster + " conflict: specify only one cluster");
         }
         return parseCluster(name);
     }
@@ -116,51 +117,51 @@ public final class Session {
     public ClusterId requiredCluster() {
         return cluster()
                 .orElseThrow(() -> CommandFailed.badConfig(
-                        "which cluster? give --cluster NAME, or -f with this node's agent.conf"));
+                        "no cluster specified: use --cluster NAME, or -f with a node's agent.conf"));
     }
 
-    /// The node of this host's agent.conf, when that file is about the cluster that is meant.
+    /// Returns the node in this host's agent.conf, if that file belongs to the selected cluster.
     public Optional<NodeId> ownNode() {
         Optional<ClusterId> meant = cluster();
         return agentConf().filter(conf -> conf.cluster().equals(meant)).flatMap(AgentConf::node);
     }
 
-    /// This host's configuration file, for what is about this host and nothing else.
+    /// Returns this host's configuration file, for commands that work only locally.
     public AgentConf requiredAgentConf() {
         return agentConf()
                 .orElseThrow(() -> CommandFailed.badConfig(
-                        "no configuration file here: run this on the node's host, or give its agent.conf with -f"));
+                        "no configuration file found: run this command on the node's host, or specify agent.conf with -f"));
     }
 
-    /// The limits of `node check`, by the configuration file.
+    /// Returns the `node check` thresholds from the configuration file.
     public Thresholds thresholds() {
         return agentConf().map(conf -> Thresholds.of(conf.settings())).orElse(Thresholds.USUAL);
     }
 
-    /// The numbered node, else this host's.
+    /// Returns the node with this ID, or the local node if `number` is null.
     public NodeId nodeOrOwn(@Nullable Integer number) {
         if (number == null) {
             return ownNode()
                     .orElseThrow(() ->
-                            CommandFailed.badConfig("which node? give --node-id N, or -f with that node's agent.conf"));
+                            CommandFailed.badConfig("no node specified: use --node-id N, or -f with the node's agent.conf"));
         }
         return parseNode("--node-id", number);
     }
 
-    /// The numbered node; a name beside it could be another one's.
+    /// Returns the node with this ID. Fails if a name is also specified, because it could refer to another node.
     public static NodeId onlyNumber(int number, @Nullable String name) {
         if (name != null) {
-            throw CommandFailed.badConfig("--node-id " + number + " and --node-name " + name + ": give one of them");
+            throw CommandFailed.badConfig("--node-id " + number + " and --node-name " + name + " cannot be used together");
         }
         return parseNode("--node-id", number);
     }
 
-    /// Fails as bad use of `option`.
+    /// Returns the node ID, or fails with a usage error that names `option`.
     public static NodeId parseNode(String option, int number) {
         return new NodeId(NumberRange.within(option, number, 1, Integer.MAX_VALUE));
     }
 
-    /// Who asks, for the record: the person behind sudo, when that is known.
+    /// Returns the user name to record with a request. Under sudo, this is the invoking user.
     public String operator() {
         String behindSudo = process.environment().getOrDefault("SUDO_USER", "");
         return behindSudo.isEmpty() ? System.getProperty("user.name", "unknown") : behindSudo;
@@ -170,7 +171,7 @@ public final class Session {
         return options.terse;
     }
 
-    /// A line on how a request goes, at once: somebody is watching. Not with `--quiet`.
+    /// Prints a line to stdout and flushes it immediately, unless `--quiet` is set.
     public void result(String line) {
         if (!options.isQuiet()) {
             process.screen().out().println(line);
@@ -178,7 +179,7 @@ public final class Session {
         }
     }
 
-    /// Part of a line of a terminal, drawn over by the next one. Not with `--quiet`.
+    /// Prints a partial line that later output overwrites, unless `--quiet` is set.
     public void draw(String text) {
         if (!options.isQuiet()) {
             process.screen().out().print(text);
@@ -186,14 +187,14 @@ public final class Session {
         }
     }
 
-    /// A line on how the command goes; not with `--quiet`, and never on standard output, which is for results.
+    /// Prints a progress message to stderr, unless `--quiet` is set. Stdout is reserved for results.
     public void progress(String line) {
         if (!options.isQuiet()) {
             process.screen().err().println(line);
         }
     }
 
-    /// A line for whoever wonders what is used.
+    /// Prints a diagnostic message to stderr if `--verbose` is set.
     public void detail(String line) {
         if (options.isVerbose()) {
             process.screen().err().println(line);
@@ -215,7 +216,7 @@ public final class Session {
         return ServiceAddresses.parse(service, "--" + service + "-url", list);
     }
 
-    /// This host's configuration file, where there is one.
+    /// Returns this host's configuration file, if there is one.
     public Optional<AgentConf> agentConf() {
         if (!hasLooked) {
             hasLooked = true;
@@ -230,7 +231,7 @@ public final class Session {
             return Optional.of(AgentConf.read(options.configFile));
         }
         Path here = process.directory();
-        // A file that only its owner may read is none of this user's business: it was not asked for.
+        // Skip default files that this user cannot read, because they were not requested explicitly.
         return List.of(
                         here.resolve("agent.conf"),
                         Path.of("/etc/pgbaton/agent.conf"),

@@ -14,16 +14,16 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Where the token is that says who asks: the option's file, `PGBATON_TOKEN`, the file or the command that the
-/// environment names, and last the file in the user's own configuration.
+/// Finds the user's access token. The order is `--token-file`, `PGBATON_TOKEN`, `PGBATON_TOKEN_FILE`,
+/// `PGBATON_TOKEN_COMMAND`, and finally `~/.config/pgbaton/token`.
 record TokenSource(@Nullable Path file, Map<String, String> environment) implements Supplier<Optional<String>> {
 
-    /// A keyring may have to ask for its password.
+    /// Allows time for a keyring to prompt for its password.
     private static final int COMMAND_SECONDS = 60;
 
     private static final String COMMAND = "PGBATON_TOKEN_COMMAND";
 
-    /// `~/.config/pgbaton`; a folder without a home is nowhere.
+    /// Returns `~/.config/pgbaton`, or a nonexistent path if `HOME` is not set.
     static Path userFolder(Map<String, String> environment) {
         return Path.of(environment.getOrDefault("HOME", "/nonexistent"), ".config", "pgbaton");
     }
@@ -54,7 +54,7 @@ record TokenSource(@Nullable Path file, Map<String, String> environment) impleme
                     ByteOrderMark.without(Files.readString(file, StandardCharsets.ISO_8859_1)), file.toString());
         } catch (IOException e) {
             throw CommandFailed.badConfig(
-                    "the token in " + file + " cannot be read: " + (Files.exists(file) ? e : "there is no such file"));
+                    "cannot read the token in " + file + ": " + (Files.exists(file) ? e : "no such file"));
         }
     }
 
@@ -66,26 +66,26 @@ record TokenSource(@Nullable Path file, Map<String, String> environment) impleme
                     .start();
             if (!process.waitFor(COMMAND_SECONDS, TimeUnit.SECONDS)) {
                 process.destroy();
-                throw CommandFailed.badConfig(COMMAND + " did not end within " + COMMAND_SECONDS + " s");
+                throw CommandFailed.badConfig(COMMAND + " did not finish within " + COMMAND_SECONDS + " s");
             }
             if (process.exitValue() != 0) {
-                throw CommandFailed.badConfig(COMMAND + " ended with " + process.exitValue() + ": run it by itself");
+                throw CommandFailed.badConfig(COMMAND + " exited with status " + process.exitValue() + ": run it manually to see why");
             }
             return firstLine(new String(process.getInputStream().readAllBytes(), StandardCharsets.US_ASCII), COMMAND);
         } catch (IOException e) {
-            throw CommandFailed.badConfig(COMMAND + " cannot be run: " + e.getMessage());
+            throw CommandFailed.badConfig("cannot run " + COMMAND + ": " + e.getMessage());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw CommandFailed.badConfig(COMMAND + " was interrupted");
         }
     }
 
-    /// What follows it belongs to the keyring.
+    /// Returns the first non-blank line. Password managers may print metadata after it.
     private static String firstLine(String text, String from) {
         return text.lines()
                 .map(String::strip)
                 .filter(line -> !line.isEmpty())
                 .findFirst()
-                .orElseThrow(() -> CommandFailed.badConfig(from + " has no token: it is empty"));
+                .orElseThrow(() -> CommandFailed.badConfig(from + " contains no token: it is empty"));
     }
 }

@@ -3,13 +3,13 @@ package io.pgbaton.cli.session;
 import io.pgbaton.cli.outcome.ExitCode;
 import java.util.List;
 
-/// One command, `pgbaton OBJECT VERB`: a class in a file of its own, and a line in the grammar.
+/// A command of the form `pgbaton OBJECT VERB`. Each implementation has its own file and an entry in `CommandTree`.
 public interface Verb {
 
-    /// Does it. Ends by a `CommandFailed` when it cannot be done.
+    /// Runs the command. Throws `CommandFailed` if it fails.
     ExitCode call();
 
-    /// How it can end besides what every command can, for `--help`.
+    /// Returns the exit codes that `--help` lists in addition to the common ones.
     default List<ExitCode> endings() {
         return List.of();
     }

@@ -4,7 +4,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// `pgbaton 1.0`, from the jar's manifest.
+/// The product version from the jar's manifest, such as `pgbaton 1.0`.
 public final class Version {
 
     private Version() {}
@@ -15,7 +15,7 @@ public final class Version {
                         .orElse("(not packaged)");
     }
 
-    /// repmgr's form: major, minor and patch with two digits each.
+    /// Returns the version in repmgr's numeric format, with two digits each for minor and patch.
     public static int number() {
         Matcher matcher = Pattern.compile("(\\d+)\\.(\\d+)\\.(\\d+)").matcher(text());
         return matcher.find()

@@ -11,20 +11,20 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/// Draws a picture again and again: in place on a terminal, one below the other elsewhere. A picture that cannot be
-/// made is said above the last one, and is tried again; the very first one has to succeed.
+/// Refreshes output periodically: in place on a terminal, and appended otherwise. The first refresh must succeed.
+/// If a later one fails, the error is shown above the last output and the loop continues.
 public final class WatchLoop {
 
-    /// To the upper left corner; nothing is erased first, so nothing flickers.
+    /// Moves the cursor to the top left corner. The screen is not cleared first, to avoid flicker.
     private static final String HOME = "\u001b[H";
 
     private static final String REST_OF_LINE = "\u001b[K";
     private static final String REST_OF_SCREEN = "\u001b[J";
 
-    @Option(names = "--interval", paramLabel = "LENGTH", description = "between two looks: 1s or more (default: 2s)")
+    @Option(names = "--interval", paramLabel = "LENGTH", description = "Refresh interval, at least 1s (default: 2s)")
     private String interval = "2s";
 
-    @Option(names = "--count", paramLabel = "N", description = "end after so many looks (default: with Ctrl-C)")
+    @Option(names = "--count", paramLabel = "N", description = "Exit after N refreshes (default: run until Ctrl-C)")
     private @Nullable Integer count;
 
     public ExitCode run(ProcessEnvironment.Screen screen, Consumer<PrintWriter> draw) {
@@ -35,7 +35,7 @@ public final class WatchLoop {
         String last = picture(draw);
         for (long look = 1; ; look++) {
             show(screen, last);
-            // nobody reads it any more, as after `| head`
+            // The reader has closed the pipe, as `| head` does.
             if (screen.out().checkError()) {
                 return ExitCode.SUCCESS;
             }

@@ -1,4 +1,4 @@
-/// What every command is given: the options before the verb, the services, and where to write.
+/// The context that every command runs in: global options, configuration, service clients and output streams.
 @NullMarked
 package io.pgbaton.cli.session;
 

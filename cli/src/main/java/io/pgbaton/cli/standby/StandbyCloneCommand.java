@@ -20,14 +20,12 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/// `pgbaton standby clone`: fills an empty data directory from the primary.
+/// `pgbaton standby clone`: creates a standby in an empty data directory.
 @Command(
         name = "clone",
         description = {
-            "Fills a node's empty data directory from the primary, from another standby, or from a backup of pgBackRest"
-                    + " or Barman, starts it as a standby and makes it a member of "
-                    + "the cluster. Its agent must be running; no connection options are needed, it knows the primary.",
-            "Without --node-id it is the node of this host's agent.conf."
+            "Creates a standby in a node's empty data directory, starts it and adds it to the cluster. The source is the primary, another standby, or a pgBackRest or Barman backup. The node's agent must be running. No connection options are needed.",
+            "The default node is the one in this host's agent.conf."
         },
         footer = {
             "",
@@ -41,31 +39,30 @@ public final class StandbyCloneCommand implements Verb {
 
     private final Session session;
 
-    @Option(names = "--node-id", paramLabel = "N", description = "the node, as its agent.conf numbers it")
+    @Option(names = "--node-id", paramLabel = "N", description = "Node ID (default: node_id in agent.conf)")
     private @Nullable Integer nodeId;
 
     @Option(
             names = "--upstream-node-id",
             paramLabel = "N",
-            description = "copy this standby instead of the primary, and stream from it")
+            description = "Clone and stream from this standby instead of the primary")
     private @Nullable Integer upstream;
 
     @Option(
             names = {"-c", "--fast-checkpoint"},
-            description = "do not wait for the next checkpoint, whatever pg_basebackup_options say")
+            description = "Request an immediate checkpoint, regardless of pg_basebackup_options")
     private boolean fastCheckpoint;
 
-    @Option(names = "--verify-backup", description = "check the copy with pg_verifybackup before it is started")
+    @Option(names = "--verify-backup", description = "Verify the copy with pg_verifybackup before starting it")
     private boolean verify;
 
     @Option(
             names = "--from",
             paramLabel = "TOOL",
-            description = "pg_basebackup, or pgbackrest or barman, whichever agent.conf of the node names backups of"
-                    + " (those, unless said)")
+            description = "Tool to clone with: pg_basebackup, pgbackrest or barman (default: the backup tool configured in the node's agent.conf, otherwise pg_basebackup)")
     private @Nullable String from;
 
-    @Option(names = "--without-barman", description = "the same as --from pg_basebackup")
+    @Option(names = "--without-barman", description = "Same as --from pg_basebackup")
     private boolean withoutBarman;
 
     @Option(
@@ -73,8 +70,7 @@ public final class StandbyCloneCommand implements Verb {
             arity = "0..1",
             fallbackValue = "samepath",
             paramLabel = "PLACE",
-            description = "copy configuration files that lie outside of the data directory, too: to the same path"
-                    + " (samepath, unless said), or into the data directory (pgdata)")
+            description = "Also copy configuration files outside the data directory, to the same path (samepath, the default) or into the data directory (pgdata)")
     private @Nullable String externalFiles;
 
     @Mixin
@@ -109,7 +105,7 @@ public final class StandbyCloneCommand implements Verb {
 
     private CloneOptions.@Nullable Tool tool() {
         if (withoutBarman && from != null && !from.equals("pg_basebackup")) {
-            throw CommandFailed.badConfig("--without-barman and --from " + from + " contradict each other: say one");
+            throw CommandFailed.badConfig("--without-barman and --from " + from + " cannot be used together");
         }
         if (from == null) {
             return withoutBarman ? CloneOptions.Tool.PG_BASEBACKUP : null;
@@ -118,7 +114,7 @@ public final class StandbyCloneCommand implements Verb {
                 .filter(tool -> tool.program().equals(from))
                 .findFirst()
                 .orElseThrow(() ->
-                        CommandFailed.badConfig("--from " + from + ": it is pg_basebackup, pgbackrest or barman"));
+                        CommandFailed.badConfig("--from " + from + ": expected pg_basebackup, pgbackrest or barman"));
     }
 
     private CloneOptions.@Nullable ExternalFiles externalFilesPlace() {
@@ -128,7 +124,7 @@ public final class StandbyCloneCommand implements Verb {
             case "pgdata" -> CloneOptions.ExternalFiles.PGDATA;
             default ->
                 throw CommandFailed.badConfig(
-                        "--copy-external-config-files " + externalFiles + ": it is samepath or pgdata");
+                        "--copy-external-config-files " + externalFiles + ": expected samepath or pgdata");
         };
     }
 }

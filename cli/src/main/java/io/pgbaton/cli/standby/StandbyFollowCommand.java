@@ -18,20 +18,18 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/// `pgbaton standby follow`: from whom a standby streams from now on.
+/// `pgbaton standby follow`: changes the upstream node of a standby.
 @Command(
         name = "follow",
         description = {
-            "Has a standby stream from another standby, or again from the primary. It holds until another upstream is "
-                    + "named here, and goes before upstream_node_id in agent.conf. While that standby is away, it streams "
-                    + "from the primary. Behind another standby it is not promoted.",
-            "Without --node-id it is the node of this host's agent.conf."
+            "Makes a standby stream from another standby, or from the primary again. The choice persists until you change it, and overrides upstream_node_id in agent.conf. While the upstream standby is unavailable, the node streams from the primary. A cascading standby is not a candidate for promotion.",
+            "The default node is the one in this host's agent.conf."
         },
         footer = {
             "",
             "Examples:",
             "  pgbaton standby follow --cluster orders --node-id 4 --upstream-node-id 2",
-            "  pgbaton standby follow --cluster orders --node-id 4             the primary, whoever that is"
+            "  pgbaton standby follow --cluster orders --node-id 4    Follow the current primary"
         })
 public final class StandbyFollowCommand implements Verb {
 
@@ -40,7 +38,7 @@ public final class StandbyFollowCommand implements Verb {
     @Mixin
     private NodeChoice node = new NodeChoice();
 
-    @Option(names = "--upstream-node-id", paramLabel = "N", description = "the standby to stream from")
+    @Option(names = "--upstream-node-id", paramLabel = "N", description = "Standby to stream from (default: the primary)")
     private @Nullable Integer upstream;
 
     @Mixin
@@ -62,7 +60,7 @@ public final class StandbyFollowCommand implements Verb {
         NodeId from = upstream == null ? null : Session.parseNode("--upstream-node-id", upstream);
         String named = from == null ? "the primary of " + cluster : "node " + from;
         OperatorRequest request = new OperatorRequest(
-                "node " + standby + " to follow " + named,
+                "request for node " + standby + " to follow " + named,
                 cluster,
                 new Request.FollowUpstream(standby, from),
                 Duration.ofSeconds(60));

@@ -17,15 +17,12 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/// `pgbaton standby promote`: a failover by hand.
+/// `pgbaton standby promote`: performs a manual failover.
 @Command(
         name = "promote",
         description = {
-            "Promotes a standby after the primary was lost and nothing happens by itself: failover is paused, manual, or "
-                    + "waits for an acknowledgement. It is refused while the primary is well: replace that one by "
-                    + "pgbaton standby switchover. The other standbys follow, and the old primary comes back as one.",
-            "Without --node-id it is the node of this host's agent.conf. A standby that holds more than it is promoted "
-                    + "instead, and the command says so."
+            "Promotes a standby after the primary has failed. Use it when automatic failover is paused, set to manual, or waiting for an acknowledgement. The other standbys follow the new primary, and the old primary rejoins as a standby. The command is refused while the primary is healthy: use pgbaton standby switchover instead.",
+            "The default node is the one in this host's agent.conf. If another standby has more WAL, that standby is promoted instead and the output reports it."
         },
         footer = {
             "",
@@ -40,13 +37,13 @@ public final class StandbyPromoteCommand implements Verb {
     @Mixin
     private NodeChoice node = new NodeChoice();
 
-    @Option(names = "--siblings-follow", hidden = true, description = "repmgr's: they always do")
+    @Option(names = "--siblings-follow", hidden = true, description = "Accepted for repmgr compatibility; standbys always follow the new primary")
     private boolean siblingsFollow;
 
     @Option(
             names = {"-F", "--force"},
             hidden = true,
-            description = "repmgr's: with --dry-run only, there too")
+            description = "Accepted for repmgr compatibility; ignored")
     private boolean force;
 
     @Mixin
@@ -64,10 +61,10 @@ public final class StandbyPromoteCommand implements Verb {
     @Override
     public ExitCode call() {
         if (force) {
-            session.progress("--force: a primary that is well is never passed over");
+            session.progress("--force is ignored: a standby is never promoted while the primary is healthy");
         }
         if (siblingsFollow) {
-            session.progress("--siblings-follow: they always follow");
+            session.progress("--siblings-follow is ignored: standbys always follow the new primary");
         }
         ClusterId cluster = session.requiredCluster();
         NodeId standby = node.of(session);

@@ -25,16 +25,13 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/// `pgbaton standby switchover`: the primary stops cleanly, a standby takes over, the old primary follows it.
+/// `pgbaton standby switchover`: swaps the roles of the primary and a standby without data loss.
 @Command(
         name = "switchover",
         description = {
-            "Stops the primary cleanly, promotes a standby, and brings the old primary back as a standby of it. "
-                    + "Nothing is lost: the standby is promoted when it has everything.",
-            "It is refused, unless forced, while transactions are old or prepared, or many segments wait to be archived. "
-                    + "A PgBouncer that an agent drives holds its clients meanwhile.",
-            "Without --to it is the node of this host's agent.conf, as with repmgr; where there is none, the best "
-                    + "standby."
+            "Shuts down the primary cleanly, promotes a standby, and rejoins the old primary as a standby. No data is lost, because the standby is promoted only after it has received all WAL.",
+            "Without --force, the switchover is refused if there are long-running or prepared transactions, or if many WAL segments are waiting to be archived. A PgBouncer that an agent manages pauses its clients during the switchover.",
+            "Without --to, the target is the node in this host's agent.conf, as in repmgr. If there is no such node, the best standby is chosen."
         },
         footer = {
             "",
@@ -43,35 +40,34 @@ import picocli.CommandLine.Option;
             "  pgbaton standby switchover --cluster orders --to orders-2",
             "  pgbaton standby switchover --cluster orders --to orders-2 --at 03:00",
             "  pgbaton standby switchover --cluster orders --cancel",
-            "  pgbaton standby switchover -f /etc/pgbaton/agent.conf    to the standby on this host"
+            "  pgbaton standby switchover -f /etc/pgbaton/agent.conf    Promote the standby on this host"
         })
 public final class StandbySwitchoverCommand implements Verb {
 
     private final Session session;
 
-    @Option(names = "--to", paramLabel = "NODE", description = "number or name of the standby to promote")
+    @Option(names = "--to", paramLabel = "NODE", description = "ID or name of the standby to promote")
     private @Nullable String to;
 
     @Option(
             names = {"-F", "--force"},
             description =
-                    "also where it costs clients more than a moment: old or prepared transactions, a long archive "
-                            + "queue, a standby that lags")
+                    "Proceed despite conditions that prolong the outage: long-running or prepared transactions, an archive backlog, or a lagging standby")
     private boolean force;
 
-    @Option(names = "--at", paramLabel = "TIME", description = "later: 03:00, 2026-11-27T03:00, 2026-11-27T03:00:00Z")
+    @Option(names = "--at", paramLabel = "TIME", description = "Schedule the switchover for a time such as 03:00, 2026-11-27T03:00 or 2026-11-27T03:00:00Z")
     private @Nullable String at;
 
-    @Option(names = "--cancel", description = "take back the switchover that is planned")
+    @Option(names = "--cancel", description = "Cancel the scheduled switchover")
     private boolean cancel;
 
     @Option(
             names = {"--siblings-follow", "--always-promote", "--repmgrd-no-pause", "--repmgrd-force-unpause"},
             hidden = true,
-            description = "repmgr's; nothing to choose here")
+            description = "Accepted for repmgr compatibility; ignored")
     private boolean[] asAlways = {};
 
-    @Option(names = "--force-rewind", arity = "0..1", hidden = true, description = "repmgr's; it is, where needed")
+    @Option(names = "--force-rewind", arity = "0..1", hidden = true, description = "Accepted for repmgr compatibility; the old primary is rewound if necessary")
     private @Nullable String forceRewind;
 
     @Mixin
@@ -89,26 +85,25 @@ public final class StandbySwitchoverCommand implements Verb {
     @Override
     public ExitCode call() {
         if (asAlways.length > 0 || forceRewind != null) {
-            session.progress("siblings always follow, the old primary is rewound where it has to be, and nothing needs"
-                    + " to be paused: repmgr's options for that have nothing to choose here");
+            session.progress("repmgr's follow, rewind and pause options are ignored: standbys always follow the new primary, the old primary is rewound if necessary, and no pause is needed");
         }
         FailoverClient failover = session.failover();
         ClusterId cluster = session.requiredCluster();
         if (cancel) {
             if (to != null || at != null || force) {
-                throw CommandFailed.badConfig("--cancel takes back what is planned: leave --to, --at and --force out");
+                throw CommandFailed.badConfig("--cancel cannot be used with --to, --at or --force");
             }
             return planned(
                     failover,
                     cluster,
                     new Request.CancelSwitchover(),
-                    "no switchover of " + cluster + " is planned any more");
+                    "the scheduled switchover of " + cluster + " was canceled");
         }
         ClusterView before = failover.view(cluster);
         NodeId target = target(before);
         if (at != null) {
             Instant moment = PointInTime.parse("--at", at, Instant.now(), ZoneId.systemDefault());
-            String words = "switchover of " + cluster + " planned for "
+            String words = "switchover of " + cluster + " scheduled for "
                     + session.screen().times().second(moment);
             return planned(failover, cluster, new Request.Switchover(target, force ? true : null, moment), words);
         }

@@ -7,8 +7,8 @@ import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.id.NodeId;
 import java.util.Optional;
 
-/// What a switchover has come to, from the request's last state and the view after it: who is primary decides
-/// between repmgr's "failed" and "incomplete".
+/// The exit code and message of a switchover, derived from the request's final state and the resulting view. As in
+/// repmgr, a failure counts as "incomplete" if the primary has changed.
 record SwitchoverEnd(ExitCode code, String line) {
 
     static SwitchoverEnd refused(RequestRunner.Ended ended) {
@@ -33,12 +33,12 @@ record SwitchoverEnd(ExitCode code, String line) {
                                 "switchover incomplete, " + primary + " is primary now: " + ended.lastStep())
                         : new SwitchoverEnd(
                                 ExitCode.SWITCHOVER_FAIL,
-                                "switchover failed, the primary is " + primary + " as before: " + ended.lastStep());
+                                "switchover failed, the primary is still " + primary + ": " + ended.lastStep());
             case RUNNING ->
                 new SwitchoverEnd(
                         moved ? ExitCode.SWITCHOVER_INCOMPLETE : ExitCode.SWITCHOVER_FAIL,
-                        "switchover is still going on after " + duration + ", the primary is " + primary
-                                + ": follow it with pgbaton cluster show " + after.cluster());
+                        "switchover is still running after " + duration + ", the primary is " + primary
+                                + ": follow its progress with pgbaton cluster show " + after.cluster());
         };
     }
 }

@@ -1,4 +1,4 @@
-/// `pgbaton standby ...`: cloned, promoted, switched over to, told whom to follow.
+/// The `pgbaton standby` commands: clone, promote, follow and switchover.
 @NullMarked
 package io.pgbaton.cli.standby;
 

@@ -24,13 +24,12 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/// `pgbaton token create`: lets somebody log in to the services.
+/// `pgbaton token create`: creates an access token for the services.
 @Command(
         name = "create",
         description = {
-            "Prints a token with which a person or a program logs in to the services. viewer looks; operator also does what can "
-                    + "be taken back and loses nothing; admin does everything. Run it on the host of the authority.",
-            "Who has the token may do that: give it to one person, and for as long as the task takes."
+            "Prints an access token that authenticates a user or application to the services. A viewer has read-only access. An operator can also run reversible operations that lose no data. An admin can run all operations. Run this command on the CA host.",
+            "Anyone who has the token has its permissions. Create a separate token for each user, with the shortest practical lifetime."
         },
         footer = {
             "",
@@ -42,24 +41,24 @@ public final class TokenCreateCommand implements Verb {
 
     private final Session session;
 
-    @Parameters(arity = "0..1", paramLabel = "NAME", description = "whose it is, for the record (who runs this)")
+    @Parameters(arity = "0..1", paramLabel = "NAME", description = "Owner of the token, as recorded in the audit log (default: the current user)")
     private @Nullable String name;
 
-    @Option(names = "--role", paramLabel = "ROLE", required = true, description = "viewer, operator or admin")
+    @Option(names = "--role", paramLabel = "ROLE", required = true, description = "Role to grant: viewer, operator or admin")
     private String role = "";
 
     @Option(
             names = "--clusters",
             paramLabel = "PATTERN[,...]",
             defaultValue = "*",
-            description = "of which clusters, such as orders-*,billing or team=payments (all)")
+            description = "Clusters that the role applies to, such as orders-*,billing or team=payments (default: all)")
     private String clusters = "*";
 
     @Option(
             names = "--ttl",
             paramLabel = "LENGTH",
             defaultValue = "8h",
-            description = "how long it is good: 30min, 8h, 90d (${DEFAULT-VALUE})")
+            description = "Lifetime of the token, such as 30min, 8h or 90d (default: ${DEFAULT-VALUE})")
     private String life = "8h";
 
     @Mixin
@@ -68,7 +67,7 @@ public final class TokenCreateCommand implements Verb {
     @Mixin
     private ChangeOptions options = new ChangeOptions();
 
-    /// `token` and `serial` are left out of a dry run.
+    /// The result for `--json`. `token` and `serial` are null in a dry run.
     record Created(
             String person,
             String role,
@@ -112,7 +111,7 @@ public final class TokenCreateCommand implements Verb {
             return new Grant(
                     AccessRole.named(role)
                             .orElseThrow(() -> CommandFailed.badConfig(
-                                    "there is no role \"" + role + "\": viewer, operator and admin are there")),
+                                    "unknown role \"" + role + "\": expected viewer, operator or admin")),
                     clusters);
         } catch (IllegalArgumentException e) {
             throw CommandFailed.badConfig("--clusters " + e.getMessage());
@@ -126,7 +125,7 @@ public final class TokenCreateCommand implements Verb {
                 .add(
                         EventKind.ACCESS_GRANTED,
                         ClusterId.FLEET,
-                        session.operator() + " made a token for " + person + ": "
+                        session.operator() + " created a token for " + person + ": "
                                 + grant.role().word() + " of " + grant.clusters() + " until " + issued.until(),
                         Map.of("principal", session.operator(), "person", person, "token", issued.serial()));
         return new Created(

@@ -8,13 +8,12 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/// `pgbaton token link`: opens the page without typing a token there.
+/// `pgbaton token link`: creates a single-use login link for the web UI.
 @Command(
         name = "link",
         description = {
-            "Prints a link that opens the page logged in as you, by your token. It is good once, for ten minutes; a new one "
-                    + "ends the one before.",
-            "Who opens it may do there what you may."
+            "Prints a link that logs you in to the web UI with your token. The link can be used once and expires after ten minutes. Creating a new link invalidates the previous one.",
+            "Anyone who opens the link gets your permissions."
         },
         footer = {"", "Examples:", "  pgbaton token link", "  pgbaton token link --page https://monitor.example.org"})
 public final class TokenLinkCommand implements Verb {
@@ -24,7 +23,7 @@ public final class TokenLinkCommand implements Verb {
     @Option(
             names = "--page",
             paramLabel = "URL",
-            description = "where browsers reach the monitor service, when it is not where this command does")
+            description = "URL of the web UI, if browsers use a different address than --monitor-url")
     private @Nullable String page;
 
     public TokenLinkCommand(Session session) {

@@ -18,12 +18,11 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/// `pgbaton token revoke`: somebody logs in no more.
+/// `pgbaton token revoke`: revokes access tokens.
 @Command(
         name = "revoke",
         description = {
-            "Ends a login token before its time, by its serial number, or all of a person's. Services on this host know it at "
-                    + "once, others within five minutes."
+            "Revokes one access token by serial number, or all tokens of a user. The revocation takes effect immediately on this host, and within five minutes elsewhere."
         },
         footer = {
             "",
@@ -35,7 +34,7 @@ public final class TokenRevokeCommand implements Verb {
 
     private final Session session;
 
-    @Parameters(paramLabel = "NAME|SERIAL", description = "as `security status` shows them")
+    @Parameters(paramLabel = "NAME|SERIAL", description = "User name or serial number, as shown by `security status`")
     private String who = "";
 
     @Mixin
@@ -58,7 +57,7 @@ public final class TokenRevokeCommand implements Verb {
                         .toList();
         if (ended.isEmpty()) {
             throw CommandFailed.badConfig(
-                    "no token that counts is " + who + "'s: `pgbaton security status` shows them");
+                    "no valid token matches " + who + ": run `pgbaton security status` to list the tokens");
         }
         String person = ended.getFirst().person();
         List<BigInteger> serials = ended.stream()
@@ -66,7 +65,7 @@ public final class TokenRevokeCommand implements Verb {
                 .toList();
         Changes changes = new Changes(session, options);
         changes.make(
-                ended.size() + " of " + person + "'s tokens count no more",
+                "revoke " + ended.size() + " of " + person + "'s tokens",
                 () -> new Revocation(authority, files.fleet(session), session.operator())
                         .run(serials, ClusterId.FLEET, "tokens of " + person, Map.of("person", person)));
         return changes.end();

@@ -1,4 +1,4 @@
-/// Login tokens.
+/// Commands that create and revoke access tokens.
 @NullMarked
 package io.pgbaton.cli.token;
 
