@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/// The standing as a small text file, `name=value` a line with a last line that proves it whole.
+/// Stores the node's durable state as `name=value` lines. A final `end` line shows that the file is complete.
 public final class StandingFile implements StandingStore {
 
     private static final String LAST_LINE = "end";
@@ -28,9 +28,9 @@ public final class StandingFile implements StandingStore {
         } catch (NoSuchFileException e) {
             return Standing.NEW;
         } catch (IOException | IllegalArgumentException e) {
-            throw new StateProblem(file + " cannot be read: " + e.getMessage()
-                    + "; it holds what this node has promised: restore it, or remove it only when no other node of"
-                    + " the cluster can be primary");
+            throw new StateProblem("Failed to read " + file + ": " + e.getMessage()
+             + ". The file records the terms that this node has promised. Restore it, or remove it only when"
+             + " no other node of the cluster can be primary.");
         }
     }
 
@@ -39,7 +39,7 @@ public final class StandingFile implements StandingStore {
         try {
             DurableFiles.replace(file, text(standing));
         } catch (IOException e) {
-            throw new StateProblem(file + " cannot be written: " + e.getMessage());
+            throw new StateProblem("Failed to write " + file + ": " + e.getMessage());
         }
     }
 
@@ -57,7 +57,7 @@ public final class StandingFile implements StandingStore {
 
     private static Standing parse(String text) {
         if (!text.strip().endsWith(LAST_LINE)) {
-            throw new IllegalArgumentException("it is not whole");
+            throw new IllegalArgumentException("the file is truncated");
         }
         Map<String, String> values = text.lines()
                 .filter(line -> line.contains("="))

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The agent's own directory. Holding it is holding the node: a second agent for the same one is refused.
+/// The agent's state directory. Its lock prevents a second agent from managing the same node.
 public final class StateDirectory implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(StateDirectory.class);
@@ -45,7 +45,8 @@ public final class StateDirectory implements AutoCloseable {
         return hold(path, node, () -> false);
     }
 
-    /// `waits` is asked again and again while another agent holds it, and takes its time to answer.
+    /// Locks the directory. While another agent holds the lock, `keepWaiting` is called repeatedly; it should pause
+    /// before it returns.
     public static StateDirectory hold(Path path, String node, BooleanSupplier waits) {
         try {
             Files.createDirectories(path);
@@ -54,13 +55,13 @@ public final class StateDirectory implements AutoCloseable {
             while (!locked(channel)) {
                 if (!waits.getAsBoolean()) {
                     channel.close();
-                    throw new StateProblem("another agent runs for " + node + " (pid " + holder(path)[0] + ")");
+                    throw new StateProblem("Another agent is already running for " + node + " (pid " + holder(path)[0] + ")");
                 }
             }
             write(channel, Long.toString(ProcessHandle.current().pid()));
             return new StateDirectory(path, channel, InstallationFile.next(path));
         } catch (IOException e) {
-            throw new StateProblem("state_directory " + path + " cannot be used: " + e.getMessage());
+            throw new StateProblem("Cannot use state_directory " + path + ": " + e.getMessage());
         }
     }
 
@@ -69,19 +70,19 @@ public final class StateDirectory implements AutoCloseable {
                 path.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
     }
 
-    /// Whoever can open the lock can hold it.
+    /// Removes group and other permissions, because any user who can open the lock file can take the lock.
     private static void closeToOthers(Path path) {
         try {
             if (FileModes.isOpenTo(path, FileModes.GROUP_AND_OTHERS)) {
                 Files.setPosixFilePermissions(path, FileModes.OWNERS_DIRECTORY);
             }
         } catch (IOException e) {
-            throw new StateProblem("state_directory " + path + " is another user's, and others can use it: chown it to"
-                    + " the user of this agent, and chmod 0700 it");
+            throw new StateProblem("state_directory " + path + " belongs to another user and is accessible to others."
+             + " Change its owner to the agent's user and its mode to 0700.");
         }
     }
 
-    /// Over what is there before that is cut off: on a full disk there is room for nothing else.
+    /// Overwrites the file before truncating it, so that the write also succeeds on a full disk.
     private static void write(FileChannel channel, String text) throws IOException {
         channel.write(ByteBuffer.wrap(text.getBytes(StandardCharsets.US_ASCII)), 0);
         channel.truncate(text.length());
@@ -91,8 +92,8 @@ public final class StateDirectory implements AutoCloseable {
         return Files.readString(path.resolve("lock")).strip().split(" ", 2);
     }
 
-    /// The ports that the agent listens on which holds `path`; none when it does not say. Not to be asked by
-    /// who holds it: with the file that is read here its lock would be closed.
+    /// Returns the ports of the agent that holds the lock on `path`, or an empty list if it recorded none. The lock
+    /// holder must not call this: closing the file after reading it would release the lock.
     public static List<String> portsOfHolder(Path path) {
         try {
             String[] words = holder(path);
@@ -102,14 +103,14 @@ public final class StateDirectory implements AutoCloseable {
         }
     }
 
-    /// For the agent that is to take over.
+    /// Records this agent's ports in the lock file for the agent that takes over from it.
     public synchronized void listensOn(Integer... ports) {
         holder = ProcessHandle.current().pid() + " "
                 + Stream.of(ports).map(String::valueOf).collect(Collectors.joining(","));
         try {
             write(channel, holder);
         } catch (IOException e) {
-            LOG.debug("{} cannot be written: {}", path.resolve("lock"), e.getMessage());
+            LOG.debug("Failed to write {}: {}", path.resolve("lock"), e.getMessage());
         }
     }
 
@@ -126,19 +127,20 @@ public final class StateDirectory implements AutoCloseable {
         return path;
     }
 
-    /// Which installation of an agent this is: the same for every agent that holds this directory (rule D2).
+    /// Returns the installation ID, which is the same for every agent that uses this directory (rule D2).
     public String installation() {
         return start.installation();
     }
 
-    /// False when somebody has emptied it while it is held.
+    /// Returns false if the directory was emptied while this agent held it.
     public synchronized boolean isWhole() {
         return InstallationFile.isIn(path) && Objects.equals(locked, lockFile(path));
     }
 
-    /// Holds it anew when it is not whole, and has the next agent know that it is the same installation. Before
-    /// that `standing` writes down what the node has bound itself to: an installation that is known and has
-    /// forgotten its promises would break them. False when another agent holds it by now.
+    /// Locks and restores a directory that was emptied, so that the next agent keeps the installation ID.
+    /// `persistState` runs first, because a known installation that has lost its promises could break them.
+    ///
+    /// @return false if another agent has taken the lock
     public synchronized boolean reclaim(Runnable standing) throws IOException {
         if (!Objects.equals(locked, lockFile(path)) && !lockAgain()) {
             return false;
@@ -148,7 +150,8 @@ public final class StateDirectory implements AutoCloseable {
         return true;
     }
 
-    /// Only ever another file than the one that is locked: to close that one again would let go of the lock.
+    /// Locks a new lock file. Never call this for the file that is already locked: closing it would release the
+    /// lock.
     private boolean lockAgain() throws IOException {
         FileChannel again = openLock(path);
         if (!locked(again)) {
@@ -162,7 +165,7 @@ public final class StateDirectory implements AutoCloseable {
         return true;
     }
 
-    /// Which file `lock` is now, whatever it was before; null when there is none.
+    /// Returns the file key of `lock`, or null if the file does not exist.
     private static @Nullable Object lockFile(Path path) {
         try {
             return Files.readAttributes(path.resolve("lock"), BasicFileAttributes.class)
@@ -172,12 +175,12 @@ public final class StateDirectory implements AutoCloseable {
         }
     }
 
-    /// This start of it, on a host that `hostBoot` tells from itself before and after its own start.
+    /// Identifies this start of the agent. `hostBoot` is the host's boot ID.
     public Boot boot(String hostBoot) {
         return new Boot(start.installation(), start.number(), hostBoot.substring(0, Math.min(8, hostBoot.length())));
     }
 
-    /// Set while the data directory is neither the old one nor yet the new: it must not be started (rule R2).
+    /// Whether a rewind or clone is incomplete. PostgreSQL must not start on such a data directory (rule R2).
     public boolean halfRebuilt() {
         return Files.exists(marker());
     }
@@ -186,7 +189,7 @@ public final class StateDirectory implements AutoCloseable {
         DurableFiles.replace(marker(), how + "\n");
     }
 
-    /// What [#rebuilding] was told, empty when nothing is half rebuilt.
+    /// Returns the argument of [#rebuilding], or an empty string if no rebuild is incomplete.
     public String rebuildingHow() throws IOException {
         return halfRebuilt() ? Files.readString(marker()).strip() : "";
     }
@@ -195,7 +198,7 @@ public final class StateDirectory implements AutoCloseable {
         DurableFiles.delete(marker());
     }
 
-    /// The order to clone that was carried out last; null when there was none, or it cannot be read.
+    /// Returns the ID of the last completed clone request, or null if there is none or it cannot be read.
     public @Nullable RequestId cloned() {
         try {
             Path file = path.resolve(CLONED);
@@ -209,7 +212,8 @@ public final class StateDirectory implements AutoCloseable {
         DurableFiles.replace(path.resolve(CLONED), request + "\n");
     }
 
-    /// Set from the restore of a backup on until the server streams: it fetches log from the backup's archive.
+    /// Whether the server was restored from a backup and is not streaming yet, so that it fetches WAL from the
+    /// archive.
     public boolean catchesUp() {
         return Files.exists(path.resolve(CATCHING_UP));
     }

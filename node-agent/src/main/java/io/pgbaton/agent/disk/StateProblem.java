@@ -1,6 +1,6 @@
 package io.pgbaton.agent.disk;
 
-/// The agent's own files cannot be trusted or written: it stops with this one line, and never resets them.
+/// Thrown when the agent's state files are corrupt or cannot be written. The agent exits and never resets them.
 public final class StateProblem extends RuntimeException {
 
     public StateProblem(String message) {

@@ -9,9 +9,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/// `tried` in the state directory: what was tried since the node streamed last outlives the agent, or one that is
-/// killed would try the same again. Three lines: the number of base backups; the cause of the rewind; of the last
-/// base backup the term, the time in milliseconds of the epoch, and the request that was heeded before it.
+/// The `tried` file in the state directory. It records the repairs attempted since the node last streamed, so that
+/// a restarted agent does not repeat them.
+///
+/// The file has three lines: the number of base backups; the cause of the rewind; and the term, time (epoch
+/// milliseconds) and preceding request of the last base backup.
 public final class TriedRemediesFile {
 
     private static final int WORDS = 3;
@@ -26,10 +28,10 @@ public final class TriedRemediesFile {
         public static final Entry NOTHING = new Entry(TriedRemedies.NOTHING, Optional.empty());
     }
 
-    /// `request` is empty for none.
+    /// The last clone. `request` is empty if there was no request.
     public record LastClone(Term under, long atMillis, String request) {}
 
-    /// A file that cannot be read says that nothing was tried.
+    /// Reads the file. An unreadable file means that nothing was attempted.
     public Entry read() {
         try {
             List<String> lines = Files.readAllLines(file);

@@ -1,4 +1,4 @@
-/// What the agent keeps on its own disk, outside the data directory, since pg_rewind and base backups rewrite that.
+/// The agent's state files. They are stored outside the data directory, which pg_rewind and base backups overwrite.
 @NullMarked
 package io.pgbaton.agent.disk;
 

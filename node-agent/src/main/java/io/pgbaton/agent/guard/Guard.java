@@ -13,12 +13,13 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
-/// The guard of this agent's state directory (rules L3, L5, L6): it starts the server, so that the server is not
-/// the agent's child, and kills it when the lease has ended. It may be killed and come back under another pid.
+/// Client for the guard process of this state directory (rules L3, L5, L6). The guard starts PostgreSQL, so that
+/// the server is not a child of the agent, and kills it when the lease expires. The guard may restart with a new
+/// pid.
 public final class Guard implements ServerStarter {
 
     private static final Duration POLL = Duration.ofMillis(20);
-    /// The guard's answer is written right behind the end of the command.
+    /// Extra time for the guard to write its response after the command exits.
     private static final Duration GRACE = Duration.ofSeconds(2);
     private static final Path BOOT = Path.of("/proc/sys/kernel/random/boot_id");
     private static final Path UPTIME = Path.of("/proc/uptime");
@@ -32,27 +33,28 @@ public final class Guard implements ServerStarter {
         this.programs = programs;
     }
 
-    /// The guard that this agent was started by. An agent without one would leave a writable server behind when it
-    /// dies, so that is refused and not repaired: who started the agent alone did so by mistake.
+    /// Returns the guard that started this agent, and fails if there is none. Without a guard, an agent that dies
+    /// would leave a writable server behind.
     public static Guard requireBeside(Path state, Path dataDirectory, PostgresPrograms programs) {
         GuardProcess process = GuardProcess.of(state)
-                .orElseThrow(() -> new ConfigProblem("guard is on, and no guard runs for " + state
-                        + ": start bin/pgbaton-agent, which brings it, or set guard = off"));
+                .orElseThrow(() -> new ConfigProblem("guard is on, but no guard is running for " + state
+                 + ". Start the agent with bin/pgbaton-agent, which starts the guard, or set guard = off."));
         if (!process.dataDirectory().normalize().equals(dataDirectory)) {
-            throw new ConfigProblem("the guard (pid " + process.pid() + ") guards " + process.dataDirectory()
-                    + " and data_directory is " + dataDirectory + ": stop both and start them again");
+            throw new ConfigProblem("The guard (pid " + process.pid() + ") is watching " + process.dataDirectory()
+             + ", but data_directory is " + dataDirectory + ". Stop the guard and the agent, then start them again.");
         }
         return new Guard(state, programs);
     }
 
-    /// Has the guard look at the lease file now. Call it after a lease was written and before `pg_promote`. False when
-    /// it could not be told: there is none at the moment, or nothing can be started.
+    /// Signals the guard to read the lease file. Call this after writing a lease and before `pg_promote`.
+    ///
+    /// @return false if no guard is running or the signal could not be sent
     public boolean wake() {
         return GuardProcess.of(state).filter(GuardProcess::wake).isPresent();
     }
 
-    /// From now on a server that is writable without a lease file is killed within one poll. Before the first call
-    /// (or the first lease) a primary that runs already may be taken over.
+    /// Arms the guard: it then kills a writable server without a lease file within one poll interval. Until the
+    /// first call or the first lease, the agent can take over a running primary.
     public void arm() throws IOException {
         Path armed = state.resolve("armed");
         if (!Files.exists(armed)) {
@@ -60,8 +62,8 @@ public final class Guard implements ServerStarter {
         }
     }
 
-    /// Has the guard run `command`, a start of the server, and waits for its end. What pgbaton starts is a standby
-    /// (rule L5), so from now on a server that is writable without a lease is nobody's primary.
+    /// Has the guard run the start command and waits for it to exit. Also arms the guard, because pgbaton always
+    /// starts a server as a standby (rule L5).
     @Override
     public PostgresPrograms.Ended run(List<String> command, Duration patience) {
         long id = ids.incrementAndGet();
@@ -73,7 +75,7 @@ public final class Guard implements ServerStarter {
             wake();
             return awaitAnswer(id, patience);
         } catch (IOException | IllegalArgumentException e) {
-            return new PostgresPrograms.Ended(-1, "the guard cannot be asked: " + e.getMessage());
+            return new PostgresPrograms.Ended(-1, "cannot send the start request to the guard: " + e.getMessage());
         }
     }
 
@@ -90,8 +92,8 @@ public final class Guard implements ServerStarter {
         return new PostgresPrograms.Ended(
                 -1,
                 GuardProcess.of(state).isEmpty()
-                        ? "no guard runs for " + state + ": a service manager starts it again"
-                        : "the guard has not answered within " + patience.toSeconds() + " s");
+                        ? "no guard is running for " + state + "; the service manager should restart it"
+                        : "the guard did not respond within " + patience.toSeconds() + " s");
     }
 
     private Optional<Integer> statusOf(long id) throws IOException {

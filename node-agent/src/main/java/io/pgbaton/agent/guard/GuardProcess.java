@@ -7,13 +7,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// A guard as its pid file names it. `startTicks`, since boot, tells it from another process of the same pid.
+/// A guard process, as recorded in its pid file. `startTicks` (since boot) protects against pid reuse.
 record GuardProcess(long pid, long startTicks, Path dataDirectory) {
 
     private static final int STATE = 0;
     private static final int START = 19;
 
-    /// The living guard of `stateDirectory`.
+    /// Returns the running guard of `stateDirectory`, if any.
     static Optional<GuardProcess> of(Path stateDirectory) {
         try {
             Map<String, String> values = Files.readAllLines(stateDirectory.resolve("guard.pid")).stream()
@@ -33,7 +33,7 @@ record GuardProcess(long pid, long startTicks, Path dataDirectory) {
     boolean isAlive() {
         try {
             String stat = Files.readString(Path.of("/proc", Long.toString(pid), "stat"));
-            // the second field is the program's name in parentheses, which may hold anything
+            // The second field is the command name in parentheses, which can contain any character.
             String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
             return Long.parseLong(fields[START]) == startTicks && !fields[STATE].equals("Z");
         } catch (IOException e) {
@@ -41,8 +41,8 @@ record GuardProcess(long pid, long startTicks, Path dataDirectory) {
         }
     }
 
-    /// Has it look now; false when nothing could be sent. URG is ignored by a process that does not expect it, so it
-    /// can do no harm.
+    /// Signals the guard and returns whether the signal was sent. SIGURG is ignored by default, so it cannot harm
+    /// an unrelated process.
     boolean wake() {
         try {
             new ProcessBuilder("sh", "-c", "kill -URG " + pid)

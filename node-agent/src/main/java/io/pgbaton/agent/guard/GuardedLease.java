@@ -7,9 +7,9 @@ import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.report.PrimaryPosition;
 import java.util.Optional;
 
-/// The lease's files, with a guard that looks at once when a lease begins: it knows the deadline before the server
-/// is asked to become writable (rule L6). Later ones it finds in time by itself, since they only grow. A lease that
-/// the guard could not be told of is told with the next renewal.
+/// A lease store that signals the guard when a lease begins, so that the guard knows the deadline before the server
+/// becomes writable (rule L6). Renewals need no signal, because they only extend the deadline. A failed signal is
+/// retried at the next renewal.
 public final class GuardedLease implements LeaseStore {
 
     private final LeaseStore files;

@@ -3,8 +3,8 @@ package io.pgbaton.agent.guard;
 import java.util.List;
 import java.util.Map;
 
-/// One start of the server that the guard is asked for. `id` is never used twice; the guard does not run it once
-/// `deadline` (milliseconds of CLOCK_BOOTTIME) has passed, or in another boot.
+/// A request for the guard to start PostgreSQL. `id` is never reused. The guard ignores the request after
+/// `deadline` (CLOCK_BOOTTIME milliseconds) or after a reboot.
 record StartRequest(long id, String boot, long deadline, Map<String, String> environment, List<String> command) {
 
     StartRequest {
@@ -12,7 +12,7 @@ record StartRequest(long id, String boot, long deadline, Map<String, String> env
         command = List.copyOf(command);
     }
 
-    /// As the guard reads it. A word with a line break in it would be two.
+    /// Formats the request for the guard. Values must not contain line breaks.
     String written() {
         StringBuilder text = new StringBuilder();
         line(text, "id", Long.toString(id));
@@ -25,7 +25,7 @@ record StartRequest(long id, String boot, long deadline, Map<String, String> env
 
     private static void line(StringBuilder text, String name, String value) {
         if (value.indexOf('\n') >= 0) {
-            throw new IllegalArgumentException("a line break in \"" + value + "\": the guard cannot be asked for it");
+            throw new IllegalArgumentException("\"" + value + "\" contains a line break, which the guard does not support");
         }
         text.append(name).append('=').append(value).append('\n');
     }

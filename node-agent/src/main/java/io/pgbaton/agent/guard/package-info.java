@@ -1,4 +1,4 @@
-/// The guard beside this agent, a process of its own: how it is found, asked for a start, and what it has fenced.
+/// Communication with the guard, a separate process that starts PostgreSQL and kills it when the lease expires.
 @NullMarked
 package io.pgbaton.agent.guard;
 

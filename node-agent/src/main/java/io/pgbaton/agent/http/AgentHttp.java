@@ -18,9 +18,9 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/// What the agent answers over HTTP, on two ports: one for load balancers, people and their tools, and one for
-/// the other agents of its cluster, whom no crowd at the first can hold up. Answers come from what the agent
-/// knows already; those that have to wait hold up no other.
+/// The agent's two HTTP listeners: one for load balancers and users, and one for the other agents of the cluster,
+/// so that load on the first cannot delay them. Most responses come from cached state, and a request that blocks
+/// does not delay other requests.
 public final class AgentHttp implements AutoCloseable {
 
     private final AgentConfig.Local local;
@@ -29,7 +29,7 @@ public final class AgentHttp implements AutoCloseable {
     private final WebSite peers;
     private final List<Listener> listeners = new ArrayList<>();
 
-    /// Where the answers come from.
+    /// The data sources of the endpoints.
     public record Sources(
             Supplier<NodePage> page,
             Supplier<AgentBus.Numbers> numbers,
@@ -46,7 +46,7 @@ public final class AgentHttp implements AutoCloseable {
         this.peers = new PeerPages(config, sources);
     }
 
-    /// Throws a [ConfigProblem] when somebody else listens there.
+    /// Starts both listeners. Throws a [ConfigProblem] if a port is in use.
     public synchronized void start() {
         listeners.add(listener("peer_listen", local.peers(), true, peers));
         listeners.add(listener("http_listen", local.http(), false, front));
@@ -57,7 +57,7 @@ public final class AgentHttp implements AutoCloseable {
             return Listener.start(
                     new InetSocketAddress(place.host(), place.port()), new Listener.Access(tls, proven), site);
         } catch (IOException e) {
-            throw new ConfigProblem(setting + " '" + place + "': " + e.getMessage());
+            throw new ConfigProblem("Cannot listen on " + setting + " '" + place + "': " + e.getMessage());
         }
     }
 

@@ -12,8 +12,8 @@ import io.vertx.core.buffer.Buffer;
 import java.util.Map;
 import java.util.Set;
 
-/// What load balancers, people and Prometheus ask. Whether this node is primary everybody may know; the rest is
-/// for who shows a certificate of the fleet that has to do with this cluster, unless the pages are `open`.
+/// Routes for load balancers, users and Prometheus. Health checks are public. Unless `open` is set, the other
+/// routes require a fleet certificate with access to this cluster.
 final class FrontPages implements WebSite {
 
     static final Set<String> METHODS = Set.of("GET", "HEAD", "OPTIONS");
@@ -23,7 +23,7 @@ final class FrontPages implements WebSite {
     static final String ALIVE = "/liveness";
 
     static final String FOR_WHOM =
-            "this page is for who shows a certificate of the fleet, as a part of this cluster or one who may see it";
+            "This endpoint requires a client certificate from the fleet CA with access to this cluster";
 
     private final AgentHttp.Sources sources;
     private final ReachPage reach;
@@ -65,11 +65,12 @@ final class FrontPages implements WebSite {
             case ALIVE -> health(now, true, all);
             case "/patroni", "/cluster", "/metrics", NODE, REACH ->
                 all ? details(request, now) : WebAnswer.json(403, Map.of("error", FOR_WHOM));
-            default -> WebAnswer.json(404, Map.of("error", "no such page: " + request.path()));
+            default -> WebAnswer.json(404, Map.of("error", "No such endpoint: " + request.path()));
         };
     }
 
-    /// A node has no business at another cluster, and a person sees those that his certificate names.
+    /// Whether `identity` may view `cluster`. A node may view its own cluster, and a user the clusters in their
+    /// certificate.
     static boolean sees(Identity who, ClusterId cluster) {
         return switch (who) {
             case Identity.Node node -> node.cluster().equals(cluster);

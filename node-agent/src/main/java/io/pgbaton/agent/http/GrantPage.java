@@ -14,8 +14,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/// Grants a primary the peer route of its lease (rule L2). Who cannot prove to be the node that asks is refused
-/// ([PeerProof]).
+/// Grants the peer route of a primary's lease (rule L2). The caller must authenticate as the requesting node (see
+/// [PeerProof]).
 final class GrantPage {
 
     private final AgentConfig config;
@@ -41,7 +41,7 @@ final class GrantPage {
         }
         return proof.isOf(asked.from())
                 ? grant(request.body(), asked)
-                : refuse(403, "the certificate is not that of node " + asked.from());
+                : refuse(403, "the client certificate does not belong to node " + asked.from());
     }
 
     private WebAnswer grant(String body, GrantMessage.Asked asked) {
@@ -50,7 +50,7 @@ final class GrantPage {
             return refuse(409, "this is node " + me.id() + " of cluster " + me.cluster());
         }
         if (!requests.isNew(asked)) {
-            return refuse(409, "this request was heard before");
+            return refuse(409, "this request is a replay");
         }
         if (asked.position() != null) {
             leases.facts().notePosition(asked.position());

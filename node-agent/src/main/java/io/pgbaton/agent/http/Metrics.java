@@ -17,7 +17,8 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Prometheus's text format, written by hand: a dozen numbers need no registry in an agent that has to stay small.
+/// Renders the agent's metrics in the Prometheus text format. The agent has too few metrics to justify the memory
+/// of a registry.
 final class Metrics {
 
     static final String CONTENT_TYPE = "text/plain; version=0.0.4; charset=utf-8";
@@ -29,7 +30,7 @@ final class Metrics {
         this.labels = "{cluster=\"" + heartbeat.cluster() + "\",node=\"" + heartbeat.node() + "\"}";
     }
 
-    /// `dialects`: under whose names some of it stands there, too.
+    /// Renders all metrics. `dialects` selects the tools whose metric names are also exported.
     static String of(NodePage page, AgentBus.Numbers bus, Set<MetricDialect> dialects) {
         Heartbeat heartbeat = page.heartbeat();
         Metrics metrics = new Metrics(heartbeat);
@@ -40,12 +41,12 @@ final class Metrics {
         metrics.slots(page.slots());
         metrics.bus(bus);
         Runtime runtime = Runtime.getRuntime();
-        metrics.gauge("heap_used_bytes", "memory used by the agent", runtime.totalMemory() - runtime.freeMemory());
+        metrics.gauge("heap_used_bytes", "Heap memory used by the agent", runtime.totalMemory() - runtime.freeMemory());
         metrics.familiar(page, dialects);
         return metrics.text.toString();
     }
 
-    /// Its own until the cluster's are known.
+    /// Returns the node's labels, merged with the cluster's labels once a view is known.
     private static Map<String, String> labelsOf(NodePage page) {
         Map<String, String> own = page.described().profile().labels();
         return page.view() == null
@@ -53,7 +54,7 @@ final class Metrics {
                 : Labels.merged(List.of(own, page.view().labels()));
     }
 
-    /// Backups and subscribers have WAL senders, too.
+    /// Counts only cluster members, because backups and subscribers also use WAL senders.
     private static long standbys(@Nullable ClusterView view, List<String> attached) {
         return view == null
                 ? 0
@@ -62,11 +63,12 @@ final class Metrics {
                         .count();
     }
 
-    /// One series each, to be joined by `cluster`: labels of all series would be other ones after each change.
+    /// Exports one series per label, to be joined on `cluster`. Adding the labels to every series would create new
+    /// series whenever a label changes.
     private void labels(Map<String, String> sorted) {
         if (!sorted.isEmpty()) {
             text.append("""
-                    # HELP pgbaton_agent_label a label of the cluster, to be joined
+                    # HELP pgbaton_agent_label A cluster label, for joining on cluster
                     # TYPE pgbaton_agent_label gauge
                     """);
             sorted.forEach((name, value) -> text.append("pgbaton_agent_label")
@@ -78,61 +80,61 @@ final class Metrics {
     private void server(NodePage page) {
         Heartbeat heartbeat = page.heartbeat();
         Heartbeat.Server server = heartbeat.server();
-        gauge("up", "1 while the server runs", server.state() == ServerState.RUNNING ? 1 : 0);
-        gauge("primary", "1 while the server is writable", heartbeat.servesAs(Role.PRIMARY) ? 1 : 0);
+        gauge("up", "1 if PostgreSQL is running", server.state() == ServerState.RUNNING ? 1 : 0);
+        gauge("primary", "1 if PostgreSQL accepts writes", heartbeat.servesAs(Role.PRIMARY) ? 1 : 0);
         if (server.wal() != null) {
-            gauge("timeline", "the server's timeline", server.wal().timeline().value());
+            gauge("timeline", "Current timeline of the server", server.wal().timeline().value());
         }
         Heartbeat.Replication replication = server.replication();
         if (replication != null) {
             gauge(
                     "attached_standbys",
-                    "standbys of the cluster that stream from here",
+                    "Standbys of this cluster that stream from this node",
                     standbys(page.view(), replication.attached()));
             if (replication.lagBytes() != null) {
-                gauge("lag_bytes", "log not yet replayed", replication.lagBytes());
+                gauge("lag_bytes", "WAL not yet replayed", replication.lagBytes());
             }
             if (replication.lagMillis() != null) {
-                seconds("lag_seconds", "age of the last replayed commit", replication.lagMillis());
+                seconds("lag_seconds", "Age of the last replayed commit", replication.lagMillis());
             }
         }
     }
 
     private void standing(Heartbeat.Standing standing) {
-        gauge("term", "the term acted under", standing.term().value());
-        gauge("promised_term", "the highest term promised", standing.promised().value());
-        gauge("fenced_term", "the highest term given up", standing.fenced().value());
-        gauge("view_version", "the version of the view adopted", standing.view());
+        gauge("term", "Current term of this node", standing.term().value());
+        gauge("promised_term", "Highest term promised", standing.promised().value());
+        gauge("fenced_term", "Highest term fenced", standing.fenced().value());
+        gauge("view_version", "Version of the adopted view", standing.view());
     }
 
     private void slots(Map<String, Long> slots) {
-        gauge("replication_slots", "physical replication slots of this server", slots.size());
+        gauge("replication_slots", "Physical replication slots on this server", slots.size());
         long most = slots.values().stream().mapToLong(Long::longValue).max().orElse(0);
-        gauge("slot_retained_max_bytes", "log held back by the slot that holds back most", most);
+        gauge("slot_retained_max_bytes", "Largest amount of WAL retained by one replication slot", most);
     }
 
     private void lease(LeasePage lease) {
-        gauge("lease_held", "1 while this node may accept writes", lease.held() ? 1 : 0);
-        seconds("lease_bus_seconds", "how long the lease's bus route still holds", lease.busMillis());
-        seconds("lease_peer_seconds", "how long the lease's peer route still holds", lease.peerMillis());
+        gauge("lease_held", "1 if this node holds a lease and may accept writes", lease.held() ? 1 : 0);
+        seconds("lease_bus_seconds", "Time left on the Kafka route of the lease", lease.busMillis());
+        seconds("lease_peer_seconds", "Time left on the peer route of the lease", lease.peerMillis());
     }
 
     private void bus(AgentBus.Numbers bus) {
-        seconds("bus_ack_age_seconds", "age of the last acknowledged heartbeat", bus.ackAgeMillis());
-        counter("heartbeats_acknowledged_total", "heartbeats Kafka has", bus.acknowledged());
-        counter("heartbeats_failed_total", "heartbeats Kafka did not take in time", bus.failed());
-        gauge("events_waiting", "events that wait for Kafka", bus.eventsWaiting());
-        counter("events_dropped_total", "events lost because too many waited", bus.eventsDropped());
-        counter("decisions_unreadable_total", "malformed or unknown records skipped", bus.malformed());
+        seconds("bus_ack_age_seconds", "Age of the last acknowledged heartbeat", bus.ackAgeMillis());
+        counter("heartbeats_acknowledged_total", "Heartbeats acknowledged by Kafka", bus.acknowledged());
+        counter("heartbeats_failed_total", "Heartbeats that Kafka did not acknowledge in time", bus.failed());
+        gauge("events_waiting", "Events queued for Kafka", bus.eventsWaiting());
+        counter("events_dropped_total", "Events dropped because the queue was full", bus.eventsDropped());
+        counter("decisions_unreadable_total", "Malformed or unknown decision records skipped", bus.malformed());
         refused(bus.refused());
     }
 
-    /// By the name that the services have for it, too.
+    /// Uses the same metric name as the services.
     private void refused(Map<RefusedRecords.Kind, Long> refused) {
         String name = "pgbaton_signatures_refused_total";
         text.append(String.format(
                 Locale.ROOT,
-                "# HELP %1$s records that were not signed by who has to say such things%n# TYPE %1$s counter%n",
+                "# HELP %1$s Records dropped because they had no signature from an authorized sender%n# TYPE %1$s counter%n",
                 name));
         refused.forEach((kind, count) -> text.append(String.format(
                 Locale.ROOT,
@@ -144,7 +146,7 @@ final class Metrics {
                 count)));
     }
 
-    /// For dashboards that ask for another tool's metrics.
+    /// Exports metrics under other tools' names, for existing dashboards.
     private void familiar(NodePage page, Set<MetricDialect> dialects) {
         Heartbeat heartbeat = page.heartbeat();
         MeasuredNode node = new MeasuredNode(
@@ -164,7 +166,7 @@ final class Metrics {
         }
     }
 
-    /// A node's name may have any character that PostgreSQL takes.
+    /// Escapes a label value. A node name can contain any character that PostgreSQL accepts.
     private static String quoted(String name) {
         return name.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n");
     }

@@ -8,10 +8,12 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// `/api/v1/node`: all the agent knows at the moment. `slots` are the bytes of log that each replication slot holds
-/// back, `idleSlots` those that nobody uses, `unusedSlots` what those of others hold back on a standby, also logical
-/// ones; `archiveReady` are the segments that wait to be archived, null without a
-/// data directory.
+/// The response of `/api/v1/node`: the agent's current state.
+///
+/// @param slots the bytes of WAL that each replication slot retains
+/// @param idleSlots the inactive slots
+/// @param unusedSlots on a standby, the WAL retained by unmanaged slots, including logical slots
+/// @param archiveReady the number of segments waiting to be archived, or null without a data directory
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record NodePage(
         NodeDescribed described,

@@ -8,7 +8,7 @@ import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Patroni's health questions, answered from the last heartbeat: 200 or 503.
+/// Evaluates Patroni-compatible health checks against the last heartbeat.
 final class PatroniHealth {
 
     private static final Pattern SIZE = Pattern.compile("(\\d{1,15})\\s*([kMGT]?B)?");
@@ -23,7 +23,7 @@ final class PatroniHealth {
                 || page.view().isPrimary(heartbeat.node());
         boolean fenced = heartbeat.standing().term().isAbove(Term.NONE)
                 && heartbeat.releases(heartbeat.standing().term());
-        // before pgbaton knows a primary nobody holds a lease
+        // No node holds a lease until a primary is registered.
         boolean unregistered = page.view() == null || page.view().primary().isEmpty();
         return writable && chosen && !fenced && (unregistered || page.lease().held());
     }
@@ -45,7 +45,7 @@ final class PatroniHealth {
         return page.heartbeat().server().state() == ServerState.RUNNING;
     }
 
-    /// `1048576`, `16MB`, `100kB`; something else allows no lag at all.
+    /// Parses a size such as `1048576`, `16MB` or `100kB`. An invalid size yields zero, which allows no lag.
     static long bytes(String size) {
         Matcher matcher = SIZE.matcher(size.strip());
         if (!matcher.matches()) {

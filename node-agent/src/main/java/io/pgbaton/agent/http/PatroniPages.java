@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/// `/patroni` and `/cluster` in Patroni's own JSON, for tools that read it.
+/// Builds `/patroni` and `/cluster` responses in Patroni's JSON format.
 final class PatroniPages {
 
     private PatroniPages() {}
@@ -47,7 +47,7 @@ final class PatroniPages {
         return json;
     }
 
-    /// For everybody.
+    /// Returns the fields that unauthenticated callers may see.
     static Map<String, Object> brief(NodePage page) {
         Heartbeat.Server server = page.heartbeat().server();
         return Map.of("state", state(server), "role", role(server));

@@ -9,7 +9,8 @@ import io.pgbaton.agent.web.WebSite;
 import java.io.IOException;
 import java.util.Map;
 
-/// What the other agents of the cluster ask. Where there are certificates nobody is answered without one.
+/// Routes for the other agents of the cluster. If credentials are configured, every request needs a client
+/// certificate.
 final class PeerPages implements WebSite {
 
     private final AgentConfig config;
@@ -26,7 +27,7 @@ final class PeerPages implements WebSite {
         this.reach = new ReachPage(sources.reachability());
     }
 
-    /// A grant may wait for a promise that is written to disk.
+    /// A grant can block while a promise is written to disk.
     @Override
     public boolean waits(WebRequest request) {
         return switch (request.path()) {
@@ -37,9 +38,9 @@ final class PeerPages implements WebSite {
 
     @Override
     public WebAnswer answer(WebRequest request) throws IOException {
-        // one that was revoked while its connection was open
+        // The certificate was revoked while the connection was open.
         if (config.local().credentials().isPresent() && request.caller().isEmpty()) {
-            return WebAnswer.json(403, Map.of("error", "the certificate does not count any more"));
+            return WebAnswer.json(403, Map.of("error", "The client certificate is no longer valid"));
         }
         if (request.method().equals("POST") && request.path().equals(GrantMessage.PATH)) {
             return grants.answer(request);
@@ -59,7 +60,7 @@ final class PeerPages implements WebSite {
             case FrontPages.NODE -> WebAnswer.json(200, now);
             case FrontPages.REACH -> reach.answer(request);
             case WalTailRequest.PATH -> tail.answer(request, now.heartbeat());
-            default -> WebAnswer.json(404, Map.of("error", "no such page: " + request.path()));
+            default -> WebAnswer.json(404, Map.of("error", "No such endpoint: " + request.path()));
         };
     }
 }

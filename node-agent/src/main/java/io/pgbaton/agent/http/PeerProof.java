@@ -5,36 +5,36 @@ import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.credentials.Identity;
 import java.util.Optional;
 
-/// Whether who asks for a grant, or for the end of the log, is an agent of this cluster. Each proof that this
-/// node is configured for has to be given: a certificate (`credentials`), a signature (`cluster_secret`).
-/// Without either only this host is believed.
+/// Authenticates a grant or WAL request as coming from an agent of this cluster. The caller must pass every
+/// configured check: a certificate (`credentials`) and a signature (`cluster_secret`). If neither is configured,
+/// requests are accepted only on a loopback listener.
 ///
-/// @param caller for whom the certificate speaks; empty without one
-/// @param signature what came with the request
+/// @param caller the identity in the client certificate, if any
+/// @param signature the signature sent with the request
 record PeerProof(AgentConfig config, Optional<Identity> caller, Optional<String> signature) {
 
-    /// What is missing, as a line for the one who asks. `signed` is what the signature has to cover.
+    /// Returns why authentication failed, if it did. `signed` is the content that the signature must cover.
     Optional<String> problem(String... signed) {
         AgentConfig.Local local = config.local();
         boolean certified = local.credentials().isPresent();
         if (certified && node().isEmpty()) {
-            return Optional.of("only agents of cluster " + config.node().cluster() + " get this, by their certificate");
+            return Optional.of("a node certificate of cluster " + config.node().cluster() + " is required");
         }
         if (local.secret().isSet()) {
             return signature
                             .filter(found -> local.secret().verifies(found, signed))
                             .isPresent()
                     ? Optional.empty()
-                    : Optional.of("the signature is not by this cluster's cluster_secret");
+                    : Optional.of("the signature does not match this cluster's cluster_secret");
         }
         return certified || local.peers().isLoopback()
                 ? Optional.empty()
                 : Optional.of(
-                        "this node has neither credentials nor cluster_secret: set them on every node, for without"
-                                + " them it believes nobody from outside");
+                        "this node rejects remote requests because neither credentials nor cluster_secret is set;"
+                                + " configure one of them on every node");
     }
 
-    /// Whether nothing says that it is another node.
+    /// Whether the certificate belongs to `node`. Always true without credentials.
     boolean isOf(NodeId node) {
         return config.local().credentials().isEmpty()
                 || node().filter(node::equals).isPresent();

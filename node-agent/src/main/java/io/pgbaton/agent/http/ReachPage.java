@@ -7,7 +7,7 @@ import io.pgbaton.contracts.id.NodeId;
 import java.util.Map;
 import java.util.Optional;
 
-/// `/api/v1/reach`: what this host reaches; with `?of=3`, what the agent of node 3 says of its own.
+/// Serves `/api/v1/reach`: the connectivity of this host or, with `?of=3`, the connectivity reported by node 3.
 final class ReachPage {
 
     private final Reachability reachability;
@@ -22,7 +22,7 @@ final class ReachPage {
             return written(
                     of.isEmpty() ? reachability.fromHere() : reachability.from(new NodeId(Integer.parseInt(of.get()))));
         } catch (IllegalArgumentException e) {
-            return refusal(400, "of=NODE is expected, a node's number");
+            return refusal(400, "The parameter of must be a node ID");
         }
     }
 

@@ -22,9 +22,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
-/// `/wal?from=0/5000060`: the end of a fenced node's log, from its disk (rule F5a). A node that may still write
-/// would serve a moving end, so it serves none; nor does it serve a timeline that is not its last one, since what it
-/// has of that is not the end. Rows of tables stand in it: who cannot prove to belong to the cluster gets nothing.
+/// Serves `/wal?from=0/5000060`: the tail of a fenced node's WAL, read from disk (rule F5a).
+///
+/// Only a fenced node serves its WAL, and only for its latest timeline; otherwise the data would not be the final
+/// tail. WAL contains table data, so the caller must authenticate as a member of the cluster.
 final class WalTailPage {
 
     private final AgentConfig config;
@@ -44,7 +45,7 @@ final class WalTailPage {
         Heartbeat.Standing standing = heartbeat.standing();
         boolean fenced = standing.term().isAbove(Term.NONE) && heartbeat.releases(standing.term());
         if (!fenced || heartbeat.servesAs(Role.PRIMARY)) {
-            return WebAnswer.text(409, "this node has not given up its term\n");
+            return WebAnswer.text(409, "this node is not fenced\n");
         }
         try {
             Lsn from = Lsn.parse(request.parameter("from").orElse(""));
@@ -54,15 +55,14 @@ final class WalTailPage {
                     .orElse(last);
             return asked.equals(last)
                     ? end(WalFiles.of(directory, last), from, digest -> signature(request.query(), digest))
-                    : WebAnswer.text(409, "this node's log ends on timeline " + last + ", not " + asked + "\n");
+                    : WebAnswer.text(409, "this node's WAL ends on timeline " + last + ", not " + asked + "\n");
         } catch (IllegalArgumentException e) {
-            return WebAnswer.text(400, "from=LSN and timeline=NUMBER are expected\n");
+            return WebAnswer.text(400, "expected the parameters from=LSN and timeline=NUMBER\n");
         }
     }
 
-    /// Read once to its end before it is promised: what a disk does not give must not look like the end of the
-    /// log, for which somebody would be promoted. `signed` makes the headers that go with the SHA-256 of it
-    /// all.
+    /// Reads the WAL once before responding, so that a read error cannot be mistaken for the end of the WAL and
+    /// lead to a promotion. `signatureHeaders` builds the headers from the SHA-256 of the content.
     static WebAnswer end(WalFiles files, Lsn from, Function<String, Map<String, String>> signed) {
         MessageDigest digest = WalTailRequest.digest();
         try {
@@ -70,7 +70,7 @@ final class WalTailPage {
             return WebAnswer.streamed(length, out -> files.copyTo(out, from))
                     .with(signed.apply(HexFormat.of().formatHex(digest.digest())));
         } catch (IOException e) {
-            return WebAnswer.text(500, "this node's log cannot be read: " + e.getMessage() + "\n");
+            return WebAnswer.text(500, "cannot read this node's WAL: " + e.getMessage() + "\n");
         }
     }
 

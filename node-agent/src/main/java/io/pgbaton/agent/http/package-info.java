@@ -1,4 +1,4 @@
-/// What the agent answers load balancers, Prometheus and other agents.
+/// The agent's HTTP endpoints for load balancers, Prometheus and other agents.
 @NullMarked
 package io.pgbaton.agent.http;
 

@@ -20,7 +20,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Finds what a server has inherited: before a start in its files, while it runs in what it goes by.
+/// Finds leftover settings that must be overridden, in the configuration files of a stopped server or on a running
+/// one.
 public final class InheritedSettings {
 
     private static final Duration PATIENCE = Duration.ofSeconds(10);
@@ -39,8 +40,7 @@ public final class InheritedSettings {
         this.programs = programs;
     }
 
-    /// Why the server that would start is another one than agent.conf means; empty when it is that one.
-    /// Looked at once.
+    /// Returns an error if PostgreSQL's `data_directory` differs from the one in agent.conf. A match is cached.
     public Optional<String> anotherPlace() {
         if (placeKnown) {
             return Optional.empty();
@@ -50,8 +50,8 @@ public final class InheritedSettings {
             placeKnown = true;
             return Optional.empty();
         }
-        return Optional.of("the server's configuration says data_directory = '" + place + "', and agent.conf '"
-                + directory.path() + "': put right the one that is wrong");
+        return Optional.of("data_directory is '" + place + "' in the PostgreSQL configuration but '"
+         + directory.path() + "' in agent.conf; correct one of them");
     }
 
     private static boolean isSame(Path one, Path other) {
@@ -62,7 +62,7 @@ public final class InheritedSettings {
         }
     }
 
-    /// The server is down: its files are put right before it starts. Answers what had to be.
+    /// Overrides leftover settings in the files of a stopped server and returns the overrides.
     public List<OverruledSetting> beforeStart() throws IOException {
         AutoConf file = directory.autoConf();
         List<OverruledSetting> overruled =
@@ -75,7 +75,7 @@ public final class InheritedSettings {
         return overruled;
     }
 
-    /// What `postgresql.auto.conf` has to say whatever else was found, and does not yet.
+    /// Returns the mandatory settings that are missing from `postgresql.auto.conf`.
     public Map<String, String> lacking() {
         AutoConf file = directory.autoConf();
         Map<String, String> settings = new LinkedHashMap<>();
@@ -85,8 +85,8 @@ public final class InheritedSettings {
         return settings;
     }
 
-    /// The server runs: what it would go by after its next start, as far as its file says so, else what it
-    /// goes by now.
+    /// Returns the overrides that a running server needs. A value in `postgresql.auto.conf` takes precedence over
+    /// the active value, because it applies at the next start.
     public List<OverruledSetting> whileRunning(Connection connection) throws SQLException {
         OverruleRules.Heir heir = heir();
         Map<String, String> now = new HashMap<>();
@@ -122,7 +122,8 @@ public final class InheritedSettings {
         }
     }
 
-    /// As all its files and its command line have it (`/etc/postgresql`, too); empty when it does not say.
+    /// Returns the value of a setting according to all configuration files (including `/etc/postgresql`) and the
+    /// command line, or an empty string if it is not set.
     public String configured(String name) {
         List<String> command =
                 new ArrayList<>(List.of("postgres", "-D", directory.path().toString()));
@@ -130,7 +131,7 @@ public final class InheritedSettings {
         command.addAll(List.of("-C", name));
         PostgresPrograms.Ended ended = programs.run(command, PATIENCE);
         String line = ended.output().isBlank() ? "" : ended.lastLine();
-        // an empty value is an empty line, and what was last may be a message then
+        // An empty value prints an empty line, so the last line may be a log message instead.
         boolean message = MESSAGES.stream().anyMatch(line::contains);
         return ended.well() && !message ? line : "";
     }

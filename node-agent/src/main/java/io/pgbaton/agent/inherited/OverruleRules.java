@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/// The rules: which settings are overruled, and by what. Same settings, same answer.
+/// Pure rules that decide which settings are overridden, and with which values.
 public final class OverruleRules {
 
     private static final String RESTORE = "restore_command";
@@ -16,20 +16,23 @@ public final class OverruleRules {
     private static final String TRIGGER = "promote_trigger_file";
     private static final String TIMELINE = "recovery_target_timeline";
 
-    /// PostgreSQL 16 has forgotten it, and does not start with a name that it does not know.
+    /// PostgreSQL 16 removed `promote_trigger_file` and does not start if an unknown setting is present.
     private static final int WITHOUT_TRIGGER = 16;
 
-    /// Before any `restore_command`: histories of timelines come from the server that is followed, and from
-    /// nowhere else. What is not found in the archive PostgreSQL looks for in `pg_wal`.
+    /// Prefix for `restore_command`, so that timeline history files come only from the upstream. PostgreSQL falls
+    /// back to `pg_wal` for files that the archive does not supply.
     private static final String NO_HISTORIES = "case %f in *.history) exit 1;; esac; ";
 
     private OverruleRules() {}
 
-    /// `major` is PostgreSQL's version. `undelayed`: this node may be promoted and agent.conf wants no delay.
-    /// `archive`: log is fetched by the agent's own order, or the copy has not been started yet.
+    /// The facts that the rules depend on.
+    ///
+    /// @param major the PostgreSQL major version
+    /// @param undelayed whether this node can be promoted and agent.conf sets no apply delay
+    /// @param archive whether the agent configured fetching from the archive, or the clone has not been started yet
     public record Heir(int major, boolean undelayed, boolean archive) {}
 
-    /// All that is looked at.
+    /// Returns the names of the settings to check.
     public static List<String> names(Heir heir) {
         List<String> names = new ArrayList<>(ManagedSettings.TARGETS);
         names.add(TIMELINE);
@@ -46,14 +49,15 @@ public final class OverruleRules {
         return List.copyOf(names);
     }
 
-    /// `found` answers a setting's value, empty for none.
+    /// Returns the overrides. `found` returns the value of a setting, or an empty string if it is not set.
     public static List<OverruledSetting> of(Heir heir, UnaryOperator<String> found) {
         return names(heir).stream()
                 .flatMap(name -> overruled(name, found.apply(name)).stream())
                 .toList();
     }
 
-    /// What stands in for a setting whatever was found: it holds then also for a start by hand, after an edit.
+    /// Returns the settings that are always set to empty, so that a later edit followed by a manual start has no
+    /// effect.
     public static Stream<String> alwaysEmpty() {
         return ManagedSettings.TARGETS.stream();
     }
@@ -66,12 +70,12 @@ public final class OverruleRules {
         return switch (name) {
             case "hot_standby" ->
                 isOff(value)
-                        ? over(name, found, "on", "the agent has to ask its server as a standby, too")
+                        ? over(name, found, "on", "the agent must be able to query a standby")
                         : Optional.empty();
             case TIMELINE ->
                 value.equals("latest")
                         ? Optional.empty()
-                        : over(name, found, "latest", "a standby has to follow the next primary's timeline");
+                        : over(name, found, "latest", "a standby must follow the timeline of the next primary");
             case DELAY ->
                 isZero(value)
                         ? Optional.empty()
@@ -79,8 +83,8 @@ public final class OverruleRules {
                                 name,
                                 found,
                                 "0",
-                                "this node may be promoted, and would have to replay all that it held back first; a"
-                                        + " delay is set in agent.conf, with priority = 0");
+                                "this node can be promoted and would have to replay all delayed WAL first; to delay a"
+                                        + " standby, configure the delay in agent.conf and set priority = 0");
             case RESTORE ->
                 value.startsWith(NO_HISTORIES.strip())
                         ? Optional.empty()
@@ -88,16 +92,16 @@ public final class OverruleRules {
                                 name,
                                 found,
                                 NO_HISTORIES + value,
-                                "a server that starts would follow the newest timeline in the archive, whoever opened"
-                                        + " it; log is fetched as before");
-            case TRIGGER -> over(name, found, "", "the agent alone promotes its server");
+                                "the server would otherwise follow the newest timeline in the archive, whichever server created"
+                                        + " it; WAL segments are still restored");
+            case TRIGGER -> over(name, found, "", "only the agent may promote the server");
             default ->
                 over(
                         name,
                         found,
                         "",
-                        "every start is a standby's here, so the server would stop replaying there: before its last"
-                                + " commits, or for good");
+                        "the agent always starts the server as a standby, so replay would stop at this target, either"
+                                + " before the latest commits or permanently");
         };
     }
 

@@ -1,15 +1,15 @@
 package io.pgbaton.agent.inherited;
 
-/// A setting that was `found` so and is `set` otherwise, in `postgresql.auto.conf`, which wins over
-/// `postgresql.conf`. `why` is a clause that can follow "because".
+/// A setting whose value `found` is overridden with `set` in `postgresql.auto.conf`. `reason` is a clause that can
+/// follow "because".
 public record OverruledSetting(String name, String found, String set, String why) {
 
     private static final int SHOWN = 200;
 
-    /// In one line, for a person.
+    /// Returns a one-line description for operators.
     public String words() {
         String shown = found.length() <= SHOWN ? found : found.substring(0, SHOWN) + "...";
-        return name + " = '" + shown + "' was left in the server's configuration and is overruled by '" + set + "': "
-                + why;
+        return name + " = '" + shown + "' in the PostgreSQL configuration is overridden with '" + set + "' because "
+         + why;
     }
 }

@@ -1,5 +1,4 @@
-/// What a restore, another manager or a person left in a server's configuration and no server beside an agent
-/// may have: which settings that are, and what is put over them.
+/// Detects and overrides unsafe PostgreSQL settings left by a restore, another cluster manager or an operator.
 @NullMarked
 package io.pgbaton.agent.inherited;
 

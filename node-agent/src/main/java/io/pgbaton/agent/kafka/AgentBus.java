@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.clients.producer.ProducerRecord;
 
-/// The agent's end of the bus: six threads around the Kafka client, none of which others wait for.
+/// The agent's connection to Kafka. It runs six background threads, so that no other thread blocks on Kafka.
 public final class AgentBus implements AutoCloseable {
 
     private final AgentConfig.Node node;
@@ -36,7 +36,7 @@ public final class AgentBus implements AutoCloseable {
     private final List<Thread> renewing = new ArrayList<>();
     private final List<Thread> threads = new ArrayList<>();
 
-    /// `outgoing` may have been opened before, and is closed with this.
+    /// Takes ownership of `producer`, which may already be open.
     public AgentBus(
             AgentConfig config,
             AgentProducer producer,
@@ -55,7 +55,7 @@ public final class AgentBus implements AutoCloseable {
         this.topicId = new TopicIdWatch(kafka, AgentProducer.clientOf(node), reports, decisions);
     }
 
-    /// First, what a lease lives on.
+    /// Starts the heartbeat sender. Call this first, because the lease depends on it.
     public void startReports() {
         renewing.add(Thread.ofPlatform().daemon().name("reports").start(reports));
     }
@@ -68,7 +68,7 @@ public final class AgentBus implements AutoCloseable {
         threads.add(Thread.ofPlatform().daemon().name("topic id").start(topicId));
     }
 
-    /// A request that is lost is asked again.
+    /// Sends without waiting for the result, because lost requests are repeated.
     private void ask(Request request) {
         byte[] key = request.cluster().name().getBytes(StandardCharsets.UTF_8);
         CompletableFuture<Void> _ =
@@ -83,7 +83,7 @@ public final class AgentBus implements AutoCloseable {
         return events;
     }
 
-    /// Numbers for metrics, at no cost.
+    /// Counters and gauges for the metrics endpoint.
     public record Numbers(
             long ackAgeMillis,
             long acknowledged,
@@ -104,15 +104,14 @@ public final class AgentBus implements AutoCloseable {
                 records.map(signed -> signed.refused().counts()).orElse(Map.of()));
     }
 
-    /// Nothing that renews a lease is sent from now on; what was reported before goes out first. Answers the threads
-    /// that have to end for that.
+    /// Flushes pending reports, then stops sending anything that renews the lease. Returns the threads to wait for.
     public List<Thread> endRenewing(Duration patience) {
         Pause.until(reports::isIdle, patience, 5);
         renewing.forEach(Thread::interrupt);
         return List.copyOf(renewing);
     }
 
-    /// Gives waiting events a moment to get out.
+    /// Waits briefly for queued events before closing.
     @Override
     public void close() {
         Pause.until(() -> events.waiting() == 0, Duration.ofSeconds(2), 20);

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// One producer for everything an agent says. Made anew when it says it cannot go on.
+/// The agent's single Kafka producer. It is recreated after a fatal error.
 public final class AgentProducer implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(AgentProducer.class);
@@ -38,19 +38,19 @@ public final class AgentProducer implements AutoCloseable {
         return "agent-" + node.cluster() + "-" + node.id();
     }
 
-    /// Finds the way to `topic` ahead of the first message. False without Kafka: then that message has to.
+    /// Fetches the metadata of `topic` ahead of the first send. Returns false if Kafka is unavailable.
     public boolean prepare(Topic topic) {
         try {
             List<PartitionInfo> _ = open().producer().partitionsFor(topic.topicName());
             return true;
         } catch (KafkaException | IllegalStateException e) {
-            LOG.debug("no way to {} yet: {}", topic.topicName(), e.toString());
+            LOG.debug("Cannot fetch the metadata of {} yet: {}", topic.topicName(), e.toString());
             return false;
         }
     }
 
-    /// Completes with the acknowledgement, or with why there is none. What is acknowledged counts for its
-    /// readers: a lease rests on it (rule L1).
+    /// Sends a record. The future completes when Kafka acknowledges it. An acknowledged record must be valid for
+    /// consumers, because a lease depends on it (rule L1).
     CompletableFuture<Void> send(ProducerRecord<byte[], byte[]> message) {
         CompletableFuture<Void> acknowledged = new CompletableFuture<>();
         try {
@@ -77,7 +77,7 @@ public final class AgentProducer implements AutoCloseable {
         }
     }
 
-    /// The port is asked without the lock: an agent that is to end does not wait for a broker that says nothing.
+    /// Probes the broker port outside the lock, so that an unresponsive broker cannot delay shutdown.
     private Producers.Refreshable open() {
         Producers.Refreshable current = producer;
         if (current != null) {
@@ -89,7 +89,7 @@ public final class AgentProducer implements AutoCloseable {
 
     private synchronized Producers.Refreshable make() {
         if (closed) {
-            throw new IllegalStateException("the agent ends");
+            throw new IllegalStateException("the agent is shutting down");
         }
         Producers.Refreshable current = producer;
         if (current == null) {

@@ -9,7 +9,7 @@ import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.common.KafkaException;
 
-/// What an agent's Kafka clients need otherwise than those of all parts: little memory, and no news that is old.
+/// The agent's overrides of the common Kafka client settings: small buffers and short timeouts.
 final class BusSettings {
 
     private static final int METADATA_MILLIS = 60_000;
@@ -25,7 +25,7 @@ final class BusSettings {
         settings.put(ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG, 1_500);
         settings.put(ProducerConfig.METADATA_MAX_AGE_CONFIG, METADATA_MILLIS);
         settings.put(ProducerConfig.RETRY_BACKOFF_MAX_MS_CONFIG, METADATA_RETRY_MILLIS);
-        // a claim may be the first one for months, and clients wait for it
+        // A claim may be the first in months, and database clients are waiting for it.
         settings.put(ProducerConfig.METADATA_MAX_IDLE_CONFIG, FOR_EVER);
         settings.put(ProducerConfig.BUFFER_MEMORY_CONFIG, 1024 * 1024);
         settings.put(ProducerConfig.BATCH_SIZE_CONFIG, 4 * 1024);
@@ -37,15 +37,15 @@ final class BusSettings {
         settings.put(ConsumerConfig.METADATA_MAX_AGE_CONFIG, METADATA_MILLIS);
         settings.put(ConsumerConfig.RETRY_BACKOFF_MAX_MS_CONFIG, METADATA_RETRY_MILLIS);
         settings.put(ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG, 2_000);
-        // a broker that stands still keeps its connections: only this tells that another leads the decisions now
+        // A stalled broker keeps its connections open, so only this timeout reveals a new partition leader.
         settings.put(ConsumerConfig.REQUEST_TIMEOUT_MS_CONFIG, 3_500);
         settings.put(ConsumerConfig.FETCH_MAX_BYTES_CONFIG, 2 * 1024 * 1024);
         settings.put(ConsumerConfig.MAX_PARTITION_FETCH_BYTES_CONFIG, 1024 * 1024);
         return settings;
     }
 
-    /// Throws a [KafkaException] when a client would meet what is no broker for it. An agent lives on without Kafka:
-    /// its standbys may vouch for its lease.
+    /// Throws a [KafkaException] if the configured port does not suit this client. The agent keeps running without
+    /// Kafka, because standbys can renew its lease.
     static void requireBroker(BusAddress kafka) {
         PlainPortCheck.problem(kafka, "kafka.").ifPresent(why -> {
             throw new KafkaException(why);

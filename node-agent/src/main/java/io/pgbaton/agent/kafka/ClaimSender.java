@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Sends claims to the decision log as they fall due (rule L1c): plain records, never in a transaction. A claim
-/// that an open transaction holds back, or Kafka loses, is sent again under a new nonce.
+/// Sends claims to the decision log when they are due (rule L1c), as plain records outside any transaction. A claim
+/// that is lost, or held back by an open transaction, is sent again with a new nonce.
 final class ClaimSender implements Runnable {
 
     private static final Logger LOG = LoggerFactory.getLogger(ClaimSender.class);
@@ -42,13 +42,13 @@ final class ClaimSender implements Runnable {
         boolean prepared = false;
         try {
             while (!Thread.currentThread().isInterrupted()) {
-                // the first claim finds its way known; where there is a view, there is the topic
+                // Prefetch metadata for the first claim. If a view exists, so does the topic.
                 prepared = prepared || (log.view().version() > 0 && producer.prepare(Topic.DECISIONS));
                 LeaseClock lease = leases.lease();
                 if (lease.claimDue(leases.now()) || isPositionDue(lease)) {
                     claim(lease);
                 }
-                // a promotion's first claim goes out at once
+                // Wake up on a new term, so that the first claim of a promotion is sent immediately.
                 leases.awaitTerm(LOOK_AGAIN_MILLIS);
             }
         } catch (InterruptedException e) {
@@ -56,7 +56,7 @@ final class ClaimSender implements Runnable {
         }
     }
 
-    /// F5b: a standby that receives no grant requests does not learn how far the primary has written.
+    /// A standby that receives no grant requests learns the primary's WAL position only from claims (rule F5b).
     private boolean isPositionDue(LeaseClock lease) {
         PrimaryPosition position = leases.facts().position();
         long now = leases.now();
@@ -72,9 +72,9 @@ final class ClaimSender implements Runnable {
         Decision.Claim claim =
                 new Decision.Claim(node.cluster(), lease.reign().view(), lease.term(), node.id(), nonce, position);
         if (!log.upholds(claim)) {
-            return; // it would be void
+            return; // The claim would be void.
         }
-        // L1c: from before the sending
+        // Take the time before sending (rule L1c).
         long sentAt = leases.sendTime();
         published = position;
         publishedAt = sentAt;
@@ -84,9 +84,9 @@ final class ClaimSender implements Runnable {
                 new ProducerRecord<>(Topic.DECISIONS.topicName(), key, JsonCodec.write(claim));
         CompletableFuture<Void> _ = producer.send(message).whenComplete((_, failure) -> {
             if (failure != null) {
-                LOG.debug("a claim of term {} was not taken by Kafka: {}", claim.term(), failure.getMessage());
+                LOG.debug("Failed to send a claim for term {}: {}", claim.term(), failure.getMessage());
             }
         });
-        LOG.debug("claimed term {} as {}", claim.term(), nonce);
+        LOG.debug("Claimed term {} with nonce {}", claim.term(), nonce);
     }
 }

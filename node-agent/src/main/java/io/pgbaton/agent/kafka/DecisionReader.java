@@ -32,14 +32,15 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Reads the one partition of the decision log that holds this cluster: first to its end (rule R1), then as it
-/// grows. Kafka may come and go.
+/// Reads this cluster's partition of the decision log: first up to its end (rule R1), then continuously. Reconnects
+/// after Kafka outages.
 public final class DecisionReader implements Runnable {
 
     private static final Logger LOG = LoggerFactory.getLogger(DecisionReader.class);
     private static final Duration POLL = Duration.ofSeconds(5);
 
-    /// The log may end in a transaction's marker, which moves the position and ends no poll.
+    /// Short, because the partition may end in a transaction marker, which advances the position without ending the
+    /// poll.
     private static final Duration POLL_CATCHING_UP = Duration.ofMillis(20);
     private static final Duration PATIENCE = Duration.ofSeconds(5);
     private static final Duration EXPIRY_CHECK = Duration.ofSeconds(20);
@@ -65,30 +66,31 @@ public final class DecisionReader implements Runnable {
     private boolean caughtUp;
     private volatile boolean replaced;
 
-    /// The last record with this cluster's view, for as long as the log is expected to have it.
+    /// The last record with this cluster's view, while the decision log is expected to retain it.
     private @Nullable ViewRecord lastView;
 
     private record ViewRecord(long offset, Instant written) {}
 
-    /// Who takes what was read: each decision, and once that the end was reached.
+    /// Receives each decision, and one notification when the reader has caught up.
     public interface Reading {
         void read(Decision decision);
 
-        /// Would a claim be good that came next in the log?
+        /// Whether `claim` would be valid as the next record in the decision log.
         boolean upholds(Decision.Claim claim);
 
-        /// The one in force, as far as the log is read; of version 0 before there is any.
+        /// Returns the latest view read so far, which has version 0 if there is none.
         ClusterView view();
 
-        /// Everything that stood in the log together has been read.
+        /// Called after all records of one poll have been delivered.
         void batchEnded();
 
         void caughtUp();
 
-        /// Nothing is said of this cluster, although this node is bound to a term of it.
+        /// Whether the decision log has no view of this cluster although this node has already joined a term.
         boolean lacksView();
 
-        /// The log was recreated, truncated or has expired: the next view in it replaces the current one (rule O6).
+        /// Called when the decision log was recreated, truncated or has expired. The next view replaces the current
+        /// one (rule O6).
         void logLost();
     }
 
@@ -117,7 +119,7 @@ public final class DecisionReader implements Runnable {
         }
     }
 
-    /// Makes the reader start again from the beginning of a new log; for any thread.
+    /// Restarts reading from the beginning of a recreated topic. Thread-safe.
     void reopen() {
         replaced = true;
     }
@@ -160,14 +162,14 @@ public final class DecisionReader implements Runnable {
             if (System.nanoTime() - checkedAt >= EXPIRY_CHECK.toNanos()) {
                 checkedAt = System.nanoTime();
                 checkExpiry(consumer, partition);
-                // the failover service adds partitions to a topic that a broker created automatically
+                // The failover service adds partitions to a topic that a broker created automatically.
                 if (lastView == null && !placement.equals(placement(consumer))) {
                     return;
                 }
             }
             if (!caughtUp && consumer.position(partition) >= end) {
                 caughtUp = true;
-                LOG.info("the decision log is read to its end (offset {})", end);
+                LOG.info("Caught up with the decision log (offset {})", end);
                 reading.caughtUp();
             }
             for (ConsumerRecord<byte[], byte[]> found : consumer.poll(caughtUp ? POLL : POLL_CATCHING_UP)) {
@@ -210,7 +212,7 @@ public final class DecisionReader implements Runnable {
             case JsonCodec.Known<Decision>(Decision decision) -> heed(decision, found);
             case JsonCodec.Unknown<Decision>(String type) -> {
                 if (unknown.incrementAndGet() == 1) {
-                    LOG.info("decisions of the unknown kind \"{}\" are ignored: they come from a newer version", type);
+                    LOG.info("Ignoring decisions of unknown type \"{}\", which come from a newer version", type);
                 }
             }
             case JsonCodec.Malformed<Decision>(String why) -> ignore("a malformed", found, why);
@@ -218,7 +220,7 @@ public final class DecisionReader implements Runnable {
         }
     }
 
-    /// What cannot be made sense of must not end the reading: nothing behind it would ever be heard.
+    /// Delivers a decision. A failure must not stop the reader, or no later decision would be processed.
     private void heed(Decision decision, ConsumerRecord<byte[], byte[]> found) {
         try {
             reading.read(decision);
@@ -227,18 +229,18 @@ public final class DecisionReader implements Runnable {
                 lastView = new ViewRecord(found.offset(), Instant.ofEpochMilli(found.timestamp()));
             }
         } catch (RuntimeException e) {
-            ignore("an incomprehensible", found, e.toString());
+            ignore("an invalid", found, e.toString());
         }
     }
 
-    /// Said once in a while, however many there are.
+    /// Counts an ignored record and logs a rate-limited warning.
     private void ignore(String kind, ConsumerRecord<byte[], byte[]> found, String why) {
         malformed.incrementAndGet();
         long now = System.nanoTime();
         if (now - lastIgnored >= SAY_EVERY_NANOS) {
             lastIgnored = now;
             LOG.warn(
-                    "ignored {} record at {}-{} offset {}: {}",
+                    "Ignored {} record at {}-{} offset {}: {}",
                     kind,
                     found.topic(),
                     found.partition(),
@@ -251,7 +253,7 @@ public final class DecisionReader implements Runnable {
         long now = System.nanoTime();
         if (now - lastSaid >= SAY_EVERY_NANOS) {
             lastSaid = now;
-            LOG.warn("waiting for Kafka at {}: {}", kafka.bootstrapServers(), why);
+            LOG.warn("Waiting for Kafka at {}: {}", kafka.bootstrapServers(), why);
         }
     }
 

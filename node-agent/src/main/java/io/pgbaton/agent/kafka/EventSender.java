@@ -31,8 +31,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Sends events one after the other and keeps each until Kafka has it; its id stays the same however often it is
-/// sent.
+/// Sends events in order and retries each until Kafka acknowledges it. Retries keep the event ID.
 final class EventSender implements Events, Runnable {
 
     private static final Logger LOG = LoggerFactory.getLogger(EventSender.class);
@@ -40,7 +39,7 @@ final class EventSender implements Events, Runnable {
     private static final long ANSWER_MILLIS = 3_000;
     private static final long LONGEST_PAUSE_MILLIS = 5_000;
 
-    /// What a node does because the primary changes: it belongs to the trace of that change.
+    /// Events that are steps of a primary change and belong to its trace.
     private static final Set<EventKind> STEPS = EnumSet.of(
             EventKind.NODE_FENCED,
             EventKind.STANDBY_PROMOTE,
@@ -99,7 +98,7 @@ final class EventSender implements Events, Runnable {
             unacknowledged++;
         } else {
             if (dropped == 0) {
-                LOG.error("{} events wait for Kafka: further ones are lost, beginning with {}", BACKLOG, kind);
+                LOG.error("The event queue is full ({} events are waiting for Kafka); dropping further events, starting with {}", BACKLOG, kind);
             }
             dropped = dropped + 1;
         }
@@ -124,7 +123,7 @@ final class EventSender implements Events, Runnable {
         return due;
     }
 
-    /// What is said, with the trace of the change of primary that `known` carries, if this is a step of one.
+    /// Returns the event data, with the view's trace context added if the event is a step of a primary change.
     static Map<String, String> traced(EventKind kind, Said said, ClusterView known) {
         String trace = known.traceparent();
         if (trace == null || !STEPS.contains(kind)) {
@@ -176,7 +175,7 @@ final class EventSender implements Events, Runnable {
         }
     }
 
-    /// Events that Kafka does not have yet.
+    /// Returns the number of events that Kafka has not acknowledged.
     int waiting() {
         return backlog.size() + underWay;
     }

@@ -19,8 +19,8 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Sends reports from a thread of its own, since the client may block while Kafka is away and a fence must not wait
-/// for that. Old reports give way to new ones.
+/// Sends reports on a dedicated thread, because the producer can block while Kafka is unavailable and fencing must
+/// not wait for it. If the queue is full, the oldest report is dropped.
 final class ReportSender implements Reports, Runnable {
 
     private static final Logger LOG = LoggerFactory.getLogger(ReportSender.class);
@@ -53,7 +53,7 @@ final class ReportSender implements Reports, Runnable {
 
     @Override
     public void run() {
-        // a restarted agent has little time left: the way to Kafka is made while the first heartbeat is
+        // A restarted agent has little lease time left, so connect while the first heartbeat is being built.
         producer.prepare(Topic.HEARTBEATS);
         try {
             while (!Thread.currentThread().isInterrupted()) {
@@ -66,11 +66,11 @@ final class ReportSender implements Reports, Runnable {
 
     private void send(Report report) {
         if (report instanceof FreezeAnswer) {
-            // a claim may follow
+            // A claim may follow.
             producer.refreshLeaders();
         }
         long sentAt = System.nanoTime();
-        // L1: from before the sending
+        // Take the time before sending (rule L1).
         long leasedFrom = leases.sendTime();
         byte[] key = report.cluster().name().getBytes(StandardCharsets.UTF_8);
         ProducerRecord<byte[], byte[]> message =
@@ -85,7 +85,7 @@ final class ReportSender implements Reports, Runnable {
         });
     }
 
-    /// L1: every acknowledged heartbeat of the term that this node leads under, in any order.
+    /// Renews the lease for every acknowledged heartbeat of the current term, in any order (rule L1).
     private void renew(Report report, long sentAt) {
         if (report instanceof Heartbeat heartbeat) {
             leases.acknowledged(new LeaseClock.Beat(heartbeat.standing().term(), sentAt));
@@ -100,7 +100,7 @@ final class ReportSender implements Reports, Runnable {
         if (!heard) {
             heard = true;
             producer.refreshLeaders();
-            LOG.info("Kafka at {} acknowledges heartbeats again", bootstrap);
+            LOG.info("Kafka at {} is acknowledging heartbeats again", bootstrap);
         }
     }
 
@@ -108,7 +108,7 @@ final class ReportSender implements Reports, Runnable {
         failed.incrementAndGet();
         if (heard) {
             heard = false;
-            LOG.warn("heartbeats are not acknowledged by Kafka at {}: {}", bootstrap, BusProblem.of(failure));
+            LOG.warn("Failed to send heartbeats to Kafka at {}: {}", bootstrap, BusProblem.of(failure));
         }
     }
 
@@ -116,7 +116,7 @@ final class ReportSender implements Reports, Runnable {
         return waiting.isEmpty();
     }
 
-    /// How old the last acknowledged heartbeat is, from when it was sent.
+    /// Returns the time since the last acknowledged heartbeat was sent.
     long ackAgeMillis() {
         return (System.nanoTime() - lastAcknowledged) / 1_000_000;
     }

@@ -47,7 +47,7 @@ final class TopicIdWatch implements Runnable {
                 long failures = reports.failedCount();
                 long restarts = reader.restarts();
                 if (restarts != checkedAtRestarts) {
-                    // the reader has already detected the new log, and must not read it twice
+                    // The reader has already detected the new topic and must not read it twice.
                     checkedAtRestarts = restarts;
                     known = null;
                 }

@@ -13,8 +13,8 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Asks the failover service to write the view in force once more, as long as the decision log names none although
-/// this node is bound to a term (rule O5). Until it is read the node stays as it is: fenced.
+/// Requests the current view from the failover service while the decision log has none although this node has
+/// joined a term (rule O5). The node remains fenced until the view arrives.
 final class ViewAsker implements Runnable {
 
     private static final Logger LOG = LoggerFactory.getLogger(ViewAsker.class);
@@ -48,7 +48,7 @@ final class ViewAsker implements Runnable {
             return;
         }
         next = now.plus(ASK_AGAIN);
-        LOG.warn("the decision log is read to its end and names no view: asking for it");
+        LOG.warn("The decision log has no view of this cluster; requesting one from the failover service");
         requests.accept(new Request(
                 new RequestId(UUID.randomUUID().toString()),
                 node.cluster(),

@@ -1,4 +1,4 @@
-/// The bus: heartbeats and events out, the decision log in.
+/// Kafka access: sends heartbeats, claims and events, and reads the decision log.
 @NullMarked
 package io.pgbaton.agent.kafka;
 

@@ -8,9 +8,9 @@ import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
 
-/// PostgreSQL starts from no directory that everybody may enter ("invalid permissions"). So one that is not whole is
-/// kept like that, and nobody starts it: no unit, no script, no hand. Nothing can be listed or read by it, and what
-/// is inside is closed to others as ever.
+/// Prevents PostgreSQL from starting on an incomplete directory, whatever tries to start it. PostgreSQL rejects a
+/// data directory that others can enter ("invalid permissions"), so the seal is the execute bit for others. It does
+/// not allow listing or reading, and the contents remain private.
 public final class CopySeal {
 
     private static final Set<PosixFilePermission> SEALED = PosixFilePermissions.fromString("rwx-----x");
@@ -22,7 +22,7 @@ public final class CopySeal {
         DurableFiles.sync(directory);
     }
 
-    /// With the permissions of the directories in it, which are those of the server that was copied.
+    /// Removes the seal by copying the permissions of `base`, which are those of the source server.
     public static void open(Path directory) throws IOException {
         Files.setPosixFilePermissions(directory, Files.getPosixFilePermissions(directory.resolve("base")));
         DurableFiles.sync(directory);

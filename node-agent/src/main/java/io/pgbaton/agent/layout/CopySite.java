@@ -5,31 +5,31 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/// Where a copy is made and how it takes the data directory's place. What stood there before stays until the copy is
-/// whole.
+/// The directory in which a clone is staged before it replaces the data directory. The old data is kept until the
+/// clone is complete.
 public sealed interface CopySite {
 
-    /// What lies here under these names is ours.
+    /// Files with these names are created and removed by the agent.
     String COPY = "pgbaton-clone";
 
     String REPLACED = "pgbaton-replaced";
 
-    /// The directory that is filled.
+    /// Returns the directory to copy into.
     Path copy();
 
-    /// Makes it, empty and sealed.
+    /// Creates the staging directory, empty and sealed.
     void prepare() throws IOException;
 
-    /// The copy is whole, synced and open.
+    /// Replaces the data directory. The copy must be complete, synced and unsealed.
     void putInPlace() throws IOException;
 
-    /// True when a whole copy waits to be put in place: an agent ended just before.
+    /// Whether a complete copy is waiting to be installed, because the previous agent exited just before doing so.
     boolean isWhole();
 
-    /// Removes what is left of a copy that never became whole.
+    /// Removes the remains of an incomplete copy.
     void clear() throws IOException;
 
-    /// Beside the data directory, to be swapped in by renaming; inside of it where it cannot be renamed.
+    /// Stages next to the data directory, or inside it if the data directory cannot be renamed.
     static CopySite of(Path dataDirectory) throws IOException {
         Path real = resolved(dataDirectory);
         Path parent = real.getParent();
@@ -38,7 +38,7 @@ public sealed interface CopySite {
                 : new Inside(real);
     }
 
-    /// Where a link leads to: not the link is replaced.
+    /// Resolves symbolic links, so that the target is replaced and not the link.
     private static Path resolved(Path path) throws IOException {
         if (Files.exists(path)) {
             return path.toRealPath();
@@ -48,7 +48,7 @@ public sealed interface CopySite {
                 : path.toAbsolutePath();
     }
 
-    /// Two renames.
+    /// Installs the copy with two renames.
     record Beside(Path directory, Path parent) implements CopySite {
         @Override
         public Path copy() {
@@ -94,8 +94,8 @@ public sealed interface CopySite {
         }
     }
 
-    /// Entry by entry, while the data directory itself is sealed; `PG_VERSION`, by which it is known as a server's,
-    /// goes first and comes last.
+    /// Installs the copy entry by entry while the data directory is sealed. `PG_VERSION`, which marks a data
+    /// directory, is removed first and installed last.
     record Inside(Path directory) implements CopySite {
         private static final String VERSION = "PG_VERSION";
 
@@ -145,7 +145,8 @@ public sealed interface CopySite {
             DirectoryTrees.move(copy().resolve(VERSION), directory.resolve(VERSION));
         }
 
-        /// All is moved but for the seal. Before that nobody can tell which entries are new: it is made again.
+        /// Whether only unsealing remains. At any earlier point, old and new entries cannot be distinguished, so
+        /// the clone is repeated.
         @Override
         public boolean isWhole() {
             try {
@@ -179,7 +180,7 @@ public sealed interface CopySite {
         }
     }
 
-    /// Half removed it is no server any more.
+    /// Seals the old directory first, so that PostgreSQL cannot start on it while it is partly deleted.
     private static void removeReplaced(Path replaced) throws IOException {
         if (Files.exists(replaced)) {
             CopySeal.close(replaced);

@@ -12,12 +12,12 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Whole directories. Links are taken for themselves: what they point to stays.
+/// Operations on directory trees. Symbolic links are not followed.
 public final class DirectoryTrees {
 
     private DirectoryTrees() {}
 
-    /// One by one: the names of all files of a server may need more memory than an agent has.
+    /// Deletes a tree file by file, because a list of all files might not fit into the agent's heap.
     public static void delete(Path root) throws IOException {
         if (!Files.exists(root, LinkOption.NOFOLLOW_LINKS)) {
             return;

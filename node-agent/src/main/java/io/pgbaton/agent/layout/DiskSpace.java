@@ -8,17 +8,17 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/// Whether the disks have room for a copy beside what is there: the old data are given up only when the new are
-/// whole.
+/// Checks that there is enough disk space for a clone in addition to the old data, which is removed only after the
+/// clone is complete.
 public final class DiskSpace {
 
-    /// The log that is written while it is copied, and what grows meanwhile.
+    /// Allowance for WAL and data written during the copy.
     private static final long RESERVE = 64L << 20;
 
     private DiskSpace() {}
 
-    /// `bytes` are to come to each place. One line for the first disk that has too little room; empty when all
-    /// have enough, as far as can be seen.
+    /// Returns an error for the first file system with too little free space, if any. `bytes` is the size needed at
+    /// each path.
     public static Optional<String> lacking(Map<Path, Long> bytes) throws IOException {
         Map<FileStore, Long> needed = new LinkedHashMap<>();
         Map<FileStore, Path> where = new LinkedHashMap<>();
@@ -31,9 +31,9 @@ public final class DiskSpace {
         for (Map.Entry<FileStore, Long> disk : needed.entrySet()) {
             long free = disk.getKey().getUsableSpace();
             if (free < disk.getValue()) {
-                return Optional.of("a copy needs " + megabytes(disk.getValue()) + " at " + where.get(disk.getKey())
-                        + " beside what is there, and " + megabytes(free)
-                        + " are free: make room, or remove the old data first and run `pgbaton standby clone`");
+                return Optional.of("the clone needs " + megabytes(disk.getValue()) + " at " + where.get(disk.getKey())
+                 + " in addition to the existing data, but only " + megabytes(free)
+                 + " are free; free up disk space, or remove the old data and run `pgbaton standby clone`");
             }
         }
         return Optional.empty();

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Where a server that stands here has its tablespaces, by their oid, and its log, if that is elsewhere.
+/// The tablespace locations (by OID) and the external WAL directory, if any, of the existing data directory.
 public record ExistingLayout(Map<String, Path> tablespaces, Optional<Path> wal) {
 
     public static final ExistingLayout NONE = new ExistingLayout(Map.of(), Optional.empty());

@@ -6,8 +6,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/// What a copy fills outside of the data directory: tablespaces, a log on a disk of its own. They are written down
-/// before the first byte, so that only what was empty then is ever emptied again after a copy that was cut short.
+/// Records the directories outside the data directory that a clone fills: tablespaces and a separate WAL directory.
+/// They are recorded before copying, so that cleanup after an interrupted clone empties only directories that were
+/// empty before.
 public final class ExternalDirectories {
 
     private final Path file;
@@ -16,13 +17,13 @@ public final class ExternalDirectories {
         this.file = stateDirectory.resolve("copying-into");
     }
 
-    /// Fails when one of them holds anything.
+    /// Records the directories. Fails if one of them is not empty.
     public void begin(List<Path> directories) throws IOException {
         clear();
         for (Path directory : directories) {
             if (Files.exists(directory) && !DirectoryTrees.entries(directory).isEmpty()) {
-                throw new IOException(directory + " is to be filled and is not empty: empty it, or have"
-                        + " tablespace_mapping name another one");
+                throw new IOException("the target directory " + directory + " is not empty; empty it, or choose"
+                 + " another directory with tablespace_mapping");
             }
         }
         if (!directories.isEmpty()) {
@@ -32,12 +33,12 @@ public final class ExternalDirectories {
         }
     }
 
-    /// The copy is whole: they are a server's now.
+    /// Forgets the directories once the clone is complete.
     public void done() throws IOException {
         DurableFiles.delete(file);
     }
 
-    /// Empties what a copy that was cut short has filled.
+    /// Empties the directories of an interrupted clone.
     public void clear() throws IOException {
         if (!Files.exists(file)) {
             return;

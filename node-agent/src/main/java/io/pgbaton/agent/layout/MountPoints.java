@@ -5,7 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 
-/// Where file systems are mounted: such a directory cannot be renamed.
+/// Detects mount points, which cannot be renamed.
 final class MountPoints {
 
     private static final int PLACE = 4;
@@ -20,7 +20,7 @@ final class MountPoints {
         }
     }
 
-    /// `line` is one of proc(5)'s `mountinfo`, in which a blank is written `\040`.
+    /// Extracts the mount point from a line of `mountinfo` (see proc(5)), where a space is written as `\040`.
     static String placeOf(String line) {
         String[] fields = line.split(" ", -1);
         return fields.length > PLACE

@@ -2,12 +2,11 @@ package io.pgbaton.agent.layout;
 
 import java.nio.file.Path;
 
-/// Where a part of a server has its place outside of the data directory. While the old server's part is still
-/// there (`occupied`), the new one is filled beside it, on the same disk, and takes its place when the copy is
-/// whole.
+/// The location of a tablespace or WAL directory outside the data directory. If it still holds the old server's
+/// files (`occupied`), the new files are staged in a subdirectory and moved up when the clone is complete.
 public record TargetDirectory(Path place, boolean occupied) {
 
-    /// What lies here under this name is ours.
+    /// Files with this name are created and removed by the agent.
     static final String COPY = "pgbaton-clone";
 
     public Path filled() {

@@ -17,14 +17,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Where a copy puts what lies outside of the data directory: where the server that is replaced had it, else
-/// where it is configured to be. `tablespaces` are by their place on the server that is copied.
+/// The locations of a clone's tablespaces and WAL directory. The locations of the replaced server take precedence
+/// over the configured ones. `tablespaces` is keyed by the location on the source server.
 public record TargetLayout(Map<Path, TargetDirectory> tablespaces, Optional<TargetDirectory> wal) {
 
-    /// A disk's own, and root's.
+    /// Belongs to the file system and is owned by root.
     static final String LOST = "lost+found";
 
-    /// Segments, histories, labels of backups, and what PostgreSQL keeps beside them.
+    /// The entries that PostgreSQL creates in `pg_wal`.
     private static final Pattern OF_LOG = Pattern.compile("[0-9A-F]{24}(\\.partial|\\.[0-9A-F]{8}\\.backup)?"
             + "|[0-9A-F]{8}\\.history|archive_status|summaries|xlogtemp\\.[0-9]+|RECOVERYXLOG|RECOVERYHISTORY");
 
@@ -32,7 +32,7 @@ public record TargetLayout(Map<Path, TargetDirectory> tablespaces, Optional<Targ
         tablespaces = Map.copyOf(tablespaces);
     }
 
-    /// `spaces` are those of the server that is copied, `mapping` and `waldir` what is configured.
+    /// Chooses the locations. `mapping` and `waldir` come from the configuration.
     public static TargetLayout plan(
             Map<String, Path> spaces, Map<Path, Path> mapping, Optional<Path> waldir, ExistingLayout old) {
         Map<Path, TargetDirectory> homes = new LinkedHashMap<>();
@@ -44,19 +44,19 @@ public record TargetLayout(Map<Path, TargetDirectory> tablespaces, Optional<Targ
         return new TargetLayout(homes, waldir.or(old::wal).map(place -> new TargetDirectory(place, old.own(place))));
     }
 
-    /// Where each tablespace is to be filled.
+    /// Maps each source tablespace location to the directory to copy it into.
     public Map<Path, Path> mapping() {
         Map<Path, Path> mapping = new LinkedHashMap<>();
         tablespaces.forEach((place, home) -> mapping.put(place, home.filled()));
         return mapping;
     }
 
-    /// All of them.
+    /// Returns the tablespace directories and the WAL directory.
     public List<TargetDirectory> all() {
         return Stream.concat(tablespaces.values().stream(), wal.stream()).toList();
     }
 
-    /// Removes what an earlier copy has left beside an old server's part.
+    /// Removes the staging directories left by an earlier clone.
     public void prepare() throws IOException {
         for (TargetDirectory home : all()) {
             if (home.occupied()) {
@@ -65,8 +65,8 @@ public record TargetLayout(Map<Path, TargetDirectory> tablespaces, Optional<Targ
         }
     }
 
-    /// The copy is whole: each part takes the old one's place, and the copy's links lead there. The server that
-    /// stood here cannot be started any more.
+    /// Moves the staged files into place and updates the links of the completed clone. The old server cannot be
+    /// started afterwards.
     public void settle(Path copy) throws IOException {
         for (TargetDirectory home : tablespaces.values()) {
             if (home.occupied()) {
@@ -79,8 +79,8 @@ public record TargetLayout(Map<Path, TargetDirectory> tablespaces, Optional<Targ
         }
     }
 
-    /// What has a name that the copy brings makes room for it, and what `replaced` says is the old server's. All else
-    /// is somebody else's: what `pg_upgrade` keeps for the way back, a neighbour's log.
+    /// Deletes only entries that collide with new ones or match `replaced`. Other entries may belong to something
+    /// else, such as the rollback data of `pg_upgrade` or another server's WAL.
     private static void settle(TargetDirectory home, Predicate<String> replaced) throws IOException {
         if (!Files.isDirectory(home.filled())) {
             return;
@@ -111,7 +111,7 @@ public record TargetLayout(Map<Path, TargetDirectory> tablespaces, Optional<Targ
         }
     }
 
-    /// What fetched the copy may have brought the log inside of it.
+    /// Installs the WAL directory. A restore tool may have put the WAL inside the copy.
     private static void settleWal(Path inCopy, TargetDirectory home) throws IOException {
         if (Files.isDirectory(inCopy, LinkOption.NOFOLLOW_LINKS)) {
             Files.createDirectories(home.filled());
@@ -135,7 +135,7 @@ public record TargetLayout(Map<Path, TargetDirectory> tablespaces, Optional<Targ
         }
     }
 
-    /// With its permissions and times; a link as a link.
+    /// Copies a tree with its permissions and timestamps, without following links.
     static void copy(Path from, Path to) throws IOException {
         try (Stream<Path> files = Files.walk(from)) {
             Iterator<Path> all = files.iterator();

@@ -1,4 +1,4 @@
-/// Where a copy is made, how it takes the old server's place, and where its tablespaces and its log go.
+/// Stages a clone, installs it in place of the old data, and locates its tablespaces and WAL.
 @NullMarked
 package io.pgbaton.agent.layout;
 

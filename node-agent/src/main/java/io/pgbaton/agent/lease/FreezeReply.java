@@ -4,21 +4,21 @@ import io.pgbaton.contracts.decision.Decision;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// How a follower answers a freeze (rules F3, F4).
+/// A follower's response to a freeze (rules F3, F4).
 public sealed interface FreezeReply {
 
-    /// The primary was heard this long ago: nothing is promised yet. Asked again while the election is open.
+    /// The primary was in contact recently, so nothing is promised. The freeze is repeated while the election is
+    /// open.
     record Alive(long heardMillisAgo) implements FreezeReply {}
 
-    /// The term is promised, on disk, and then the receiver ends.
+    /// Record the promise on disk, then stop the WAL receiver.
     record Promise() implements FreezeReply {}
 
-    /// A term below the promised one (S2); or this node has a lease itself, and whoever has one ignores a freeze
-    /// (F10).
+    /// The term is below the promised term (rule S2), or this node holds a lease itself (rule F10).
     record Ignore() implements FreezeReply {}
 
-    /// `receivedMillisAgo` is when the WAL receiver last got bytes, by the server's own word; null when there is no
-    /// receiver or its upstream is not the view's primary.
+    /// Decides the response. `receivedMillisAgo` is the time since the WAL receiver last received data, as reported
+    /// by PostgreSQL. It is null if there is no receiver or its upstream is not the view's primary.
     static FreezeReply to(
             Decision.Freeze freeze, Standing standing, Hearing hearing, @Nullable Long receivedMillisAgo, long now) {
         if (!standing.mayPromise(freeze.term()) || hearing.own().begun()) {
@@ -38,6 +38,6 @@ public sealed interface FreezeReply {
         return new Promise();
     }
 
-    /// What this node has granted, and its own lease.
+    /// The grants that this node has given, and its own lease.
     record Hearing(Grants grants, LeaseClock own) {}
 }

@@ -1,15 +1,15 @@
 package io.pgbaton.agent.lease;
 
-/// `CLOCK_BOOTTIME` in whole milliseconds: monotonic, and it counts the time a suspended host sleeps. The guard
-/// reads the same clock, so deadlines mean the same to both.
+/// `CLOCK_BOOTTIME` in whole milliseconds. It is monotonic and includes the time that the host was suspended. The
+/// guard reads the same clock, so both interpret deadlines alike.
 public interface HostClock {
 
-    /// Which run of the host the times belong to.
+    /// Returns the ID of the boot that the times belong to.
     String boot();
 
-    /// Never later than the truth: for the time of a sending, taken before it.
+    /// Returns the time rounded down. Use it for send times, taken before sending.
     long floor();
 
-    /// Never earlier than the truth: for `now`.
+    /// Returns the time rounded up. Use it for `now`.
     long ceiling();
 }

@@ -4,18 +4,17 @@ import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.id.Term;
 import java.util.Optional;
 
-/// What an agent that starts makes of the lease file it finds (rule L7).
+/// The action that a starting agent takes based on the lease file (rule L7).
 public sealed interface LeaseAfterRestart {
 
-    /// There is none: this node holds no lease. A server that is writable all the same is the
-    /// `Reconciler`'s to fence.
+    /// There is no lease file. If the server is writable anyway, the `Reconciler` fences it.
     record NoLease() implements LeaseAfterRestart {}
 
-    /// The lease goes on. `view` is the newest version that the agent is known to have adopted.
+    /// The lease continues. `view` is the newest version that the agent is known to have adopted.
     record GoesOn(LeaseClock lease, long view) implements LeaseAfterRestart {
 
-        /// The lease with the voters of the stored view, unless that view is older than one the agent adopted (rule
-        /// M1).
+        /// Returns the lease with the voters of the stored view, unless that view is older than one the agent
+        /// adopted (rule M1).
         public LeaseClock under(ClusterView stored, long now) {
             return stored.primary()
                     .filter(_ -> stored.term().equals(lease.term()) && stored.version() >= view)
@@ -24,12 +23,11 @@ public sealed interface LeaseAfterRestart {
         }
     }
 
-    /// It is over, or belongs to another run of the host, another term, or cannot be read: the server is ended and
-    /// every term up to `term` given up, before anything else.
+    /// The lease has expired, belongs to another boot or term, or is unreadable. The agent must first stop the
+    /// server and fence every term up to `term`.
     record Fence(Term term, String why) implements LeaseAfterRestart {}
 
-    /// `text` is the content of the lease file, empty when there is no file; `boot` and `now` are of this run of
-    /// the host.
+    /// Evaluates the lease file. `text` is empty if there is no file. `boot` and `now` refer to the current boot.
     static LeaseAfterRestart from(Optional<String> text, Standing standing, LeaseRules rules, String boot, long now) {
         if (text.isEmpty()) {
             return new NoLease();
@@ -41,19 +39,19 @@ public sealed interface LeaseAfterRestart {
         LeaseRecord lease = read.get();
         Term all = Term.highest(standing.term(), lease.term());
         if (!lease.boot().equals(boot)) {
-            return new Fence(all, "the host was started again since the lease of term " + lease.term());
+            return new Fence(all, "the host has rebooted since the lease of term " + lease.term());
         }
         if (!lease.term().equals(standing.term()) || !standing.mayWrite(lease.term())) {
             return new Fence(
                     all,
-                    "the lease is of term " + lease.term() + ", the agent acts under term " + standing.term()
-                            + " and gave up term " + standing.fenced());
+                    "the lease is for term " + lease.term() + ", but this node is in term " + standing.term()
+                     + " and is fenced up to term " + standing.fenced());
         }
         if (now >= lease.until()) {
             return new Fence(
                     all,
-                    "the lease of term " + lease.term() + " ran out " + (now - lease.until())
-                            + " ms before the agent came back");
+                    "the lease of term " + lease.term() + " expired " + (now - lease.until())
+                            + " ms before the agent restarted");
         }
         return new GoesOn(LeaseClock.resumed(rules, lease), Math.max(lease.view(), standing.view()));
     }

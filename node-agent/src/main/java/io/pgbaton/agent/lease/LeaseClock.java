@@ -7,20 +7,24 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 
-/// How long this node may accept writes (rules L1 to L3). Never changes: every event gives the next one, and
-/// every time is the caller's, in whole milliseconds of a monotonic clock that counts a suspended host's sleep
-/// too. To err to the safe side, the caller rounds the time of a sending down and `now` up.
+/// Tracks how long this node may accept writes (rules L1 to L3). It is immutable: each event returns a new
+/// instance. The caller supplies all times, in whole milliseconds of a monotonic clock that includes suspended
+/// time. To be safe, the caller rounds send times down and `now` up.
 ///
-/// Three stages. *No lease*: no term. *Candidate*: a term and no lease yet; only a claim read back begins it,
-/// neither an acknowledgement nor a grant does. *Begun*: until a deadline, by either route; once both have
-/// passed, nothing renews it any more, and [#none] follows when the node has fenced itself.
+/// A lease has three stages:
 ///
-/// Each route has its own deadline, and one never prolongs the other (rule L1): an acknowledgement counts only
-/// while the bus route itself holds. A third deadline, the extension, comes from a majority of the voters (rule L8) or
-/// from running standalone (rule L9).
+/// - *None*: there is no term.
+/// - *Candidate*: there is a term but no lease. Only a claim that is read back starts the lease; acknowledgements
+///   and grants do not.
+/// - *Begun*: valid until the deadline of either route. Once both have passed, nothing renews it, and [#none]
+///   follows after the node has fenced itself.
+///
+/// Each route has its own deadline, and one never extends the other (rule L1): an acknowledgement applies only
+/// while the Kafka route is valid. A third deadline, the extension, comes from a majority of the voters (rule L8)
+/// or from running standalone (rule L9).
 public final class LeaseClock {
 
-    /// The time of a deadline that was never set.
+    /// The value of a deadline that was never set.
     public static final long NEVER = 0;
 
     private final LeaseRules rules;
@@ -32,10 +36,10 @@ public final class LeaseClock {
     private final Map<String, Long> claims;
     private final ReceivedGrants granted;
 
-    /// The term under which the node leads, the view version that it has adopted, and the voters of that view.
+    /// The term in which the node is primary, the view version that it has adopted, and the voters of that view.
     public record Reign(Term term, long view, Voters voters) {
 
-        /// Without a grace period.
+        /// Creates an instance without a grace period.
         public Reign(Term term, long view, Set<NodeId> standbys) {
             this(term, view, new Voters(standbys, Set.of(), 0, false));
         }
@@ -45,10 +49,10 @@ public final class LeaseClock {
         }
     }
 
-    /// A heartbeat on its way: the term it was sent under, and when.
+    /// The term and send time of a heartbeat in flight.
     public record Beat(Term term, long sentAt) {}
 
-    /// A request for one follower's grant on its way (rule L2).
+    /// A grant request in flight to one follower (rule L2).
     public record GrantAsked(NodeId from, Term term, long sentAt) {}
 
     private LeaseClock(
@@ -68,35 +72,33 @@ public final class LeaseClock {
         static final Holding NOTHING = new Holding(false, NEVER, NEVER, NEVER);
     }
 
-    /// No lease, and no wish for one.
+    /// Returns the state of a node that neither holds nor seeks a lease.
     public static LeaseClock none(LeaseRules rules) {
         return new LeaseClock(
                 rules, new Reign(Term.NONE, 0, Voters.NONE), Holding.NOTHING, Map.of(), ReceivedGrants.NONE);
     }
 
-    /// L7: goes on with the deadlines of `written`. Whatever was in flight is forgotten; the view is adopted again
-    /// with the log.
+    /// Resumes with the deadlines of `stored` (rule L7). Requests in flight are forgotten, and the view is adopted
+    /// again from the decision log.
     public static LeaseClock resumed(LeaseRules rules, LeaseRecord written) {
         Holding holding = new Holding(true, written.bus(), written.peer(), written.extended());
         return new LeaseClock(rules, new Reign(written.term(), 0, Voters.NONE), holding, Map.of(), ReceivedGrants.NONE);
     }
 
-    /// Leads under `next` from now on, as a promotion (rule F7), a newer term for the same primary (F10) or a newer
-    /// view (M1) says. An older term or view changes nothing.
+    /// Switches to `next` after a promotion (rule F7), a newer term for the same primary (rule F10) or a newer view
+    /// (rule M1). An older term or view has no effect.
     ///
-    /// *The same term, a newer view.* Deadlines and claims stay, and the grants of followers that are asked under
-    /// it, too: a grant binds its follower by time, whatever view it was asked for under, and the route goes on
-    /// only when all that are asked now have granted (M1). Dropping them cost a primary its lease that adopted a
-    /// view while its network was slow.
+    /// *Same term, newer view.* Deadlines and claims are kept, and so are the grants of nodes that are still
+    /// voters. A grant binds its follower for a fixed time regardless of the view, and the route is extended only
+    /// once all current voters have granted (rule M1). Dropping the grants would cost a primary its lease if it
+    /// adopted a view while the network was slow.
     ///
-    /// *A newer term, and the lease holds* (F10). Both deadlines stay: they were earned by heartbeats of this
-    /// node, which the service counts whatever their term, and by grants, which bind a follower by time, whatever
-    /// the term they were given for: so nobody else can be promoted under the new term, or the next one, before
-    /// they have passed. Grants stay for the same reason. What is in flight is not carried over, which is stricter
-    /// than needed: a claim of the old term would be void anyway, the election having been open; heartbeats and
-    /// requests of the old term need no second thought when they do not count.
+    /// *Newer term, valid lease* (rule F10). Both deadlines and the grants are kept. The failover service counts
+    /// this node's heartbeats whatever their term, and grants bind followers whatever their term, so no other node
+    /// can be promoted before the deadlines pass. Requests in flight are dropped, which is stricter than necessary
+    /// but simple; a claim of the old term would be void anyway, because an election was open.
     ///
-    /// *A newer term, and no lease holds.* A candidate like any other: it has to claim.
+    /// *Newer term, no valid lease.* The node becomes a candidate and must claim.
     public LeaseClock lead(Reign next, long now) {
         if (next.term().isAbove(reign.term())) {
             Holding kept = holds(now) ? holding() : Holding.NOTHING;
@@ -107,29 +109,29 @@ public final class LeaseClock {
         return newer ? new LeaseClock(rules, next, holding(), claims, granted.retaining(next.voters())) : this;
     }
 
-    /// The node gave its terms up (rules L3, L4): nothing that is still on its way counts.
+    /// Ends the lease after a fence (rules L3, L4). Responses still in flight have no effect.
     public LeaseClock ended() {
         return none(rules);
     }
 
-    /// L1: Kafka has acknowledged this heartbeat.
+    /// Applies Kafka's acknowledgement of a heartbeat (rule L1).
     public LeaseClock acknowledged(Beat beat, long now) {
         boolean counts = beat.term().equals(reign.term()) && busHolds(now);
         return counts ? holding(new Holding(true, later(bus, beat.sentAt()), peer, extended)) : this;
     }
 
-    /// L1c: a claim is on its way to the decision log; `sentAt` is from before the sending.
+    /// Records that a claim was sent (rule L1c). `sentAt` is taken before sending.
     public LeaseClock claimSent(String nonce, long sentAt) {
         Map<String, Long> all = new HashMap<>(claims);
-        // none that is older can begin anything any more
+        // Older claims cannot start a lease.
         all.values().removeIf(sent -> sentAt - sent >= rules.length());
         all.put(nonce, sentAt);
         return new LeaseClock(rules, reign, holding(), all, granted);
     }
 
-    /// L1c: the log was read up to this node's claim; `good` says that everything before it still names this node
-    /// under this term with no election open (`DecisionLog.upholds`). A claim that was never sent by this run of
-    /// the agent, or was read too late, or comes after the lease's end, begins nothing.
+    /// Applies this node's claim when it is read back (rule L1c). `valid` means that at that point the decision log
+    /// still names this node as primary of this term, with no open election (`DecisionLog.upholds`). A claim has no
+    /// effect if this agent process did not send it, if it is read too late, or if the lease has expired.
     public LeaseClock claimRead(String nonce, boolean good, long now) {
         Long sentAt = claims.get(nonce);
         if (sentAt == null) {
@@ -142,12 +144,12 @@ public final class LeaseClock {
         return new LeaseClock(rules, reign, next, begins ? Map.of() : others, granted);
     }
 
-    /// L2: a follower has granted. The route holds until L after the earliest of the latest requests that each
-    /// follower has granted; it prolongs a lease and never begins one. Whoever is asked under the view adopted last
-    /// has to have granted (M1).
+    /// Applies a follower's grant (rule L2). The peer route is valid until L after the earliest of the followers'
+    /// latest granted requests. It can extend a lease but never start one. Every standby of the most recently
+    /// adopted view must have granted (rule M1).
     ///
-    /// L8: a `vote` also counts towards a majority, which extends the lease in the same way, but for no longer than
-    /// the grace period after the last full renewal has expired.
+    /// A `vote` also counts toward a majority, which extends the lease in the same way, but by at most the grace
+    /// period after the last full renewal has expired (rule L8).
     public LeaseClock granted(GrantAsked asked, boolean vote, long now) {
         Voters voters = reign.voters();
         if (!asked.term().equals(reign.term()) || !voters.all().contains(asked.from()) || !holds(now)) {
@@ -164,7 +166,7 @@ public final class LeaseClock {
         return new LeaseClock(rules, reign, new Holding(begun, bus, full, Math.max(extended, majority)), claims, all);
     }
 
-    /// L9: a standalone primary extends its lease without grants. `from` is the current time, rounded down.
+    /// Extends a standalone primary's lease without grants (rule L9). `from` is the current time, rounded down.
     public LeaseClock extendedAlone(long from, long now) {
         return reign.voters().standalone() && holds(now)
                 ? holding(new Holding(true, bus, peer, later(extended, from)))
@@ -187,7 +189,7 @@ public final class LeaseClock {
         return rules;
     }
 
-    /// [Term#NONE] while there is no lease and no wish for one.
+    /// Returns the term, or [Term#NONE] if the node neither holds nor seeks a lease.
     public Term term() {
         return reign.term();
     }
@@ -196,12 +198,12 @@ public final class LeaseClock {
         return reign;
     }
 
-    /// There is a term to lead under, with or without a lease.
+    /// Whether this node is the designated primary of a term, with or without a lease.
     public boolean leads() {
         return reign.term().isAbove(Term.NONE);
     }
 
-    /// A claim has been good: from now on the lease runs, and runs out. Stays so until it has [#ended].
+    /// Whether a valid claim has started the lease. Remains true after expiry, until [#ended] is called.
     public boolean begun() {
         return begun;
     }
@@ -218,7 +220,7 @@ public final class LeaseClock {
         return now < until() && begun;
     }
 
-    /// Until when the bus route holds; [#NEVER] when it never did.
+    /// Returns the deadline of the Kafka route, or [#NEVER].
     public long busUntil() {
         return bus;
     }
@@ -227,47 +229,49 @@ public final class LeaseClock {
         return peer;
     }
 
-    /// The deadline of the lease: the latest of the three.
+    /// Returns the deadline of the lease, which is the latest of the three.
     public long until() {
         return Math.max(Math.max(bus, peer), extended);
     }
 
-    /// When the agent fences itself unless a route is prolonged before (rule L3): `until - a`.
+    /// Returns when the agent fences the node unless the lease is renewed: `until - a` (rule L3).
     public long fenceAt() {
         return until() - rules.actBefore();
     }
 
-    /// L3: the agent has to fence itself, now.
+    /// Whether the agent must fence the node immediately (rule L3).
     public boolean fenceDue(long now) {
         return begun && now >= fenceAt();
     }
 
-    /// L3: how long the server may still take to end by itself before it is killed: a tenth of the lease, and
-    /// nothing from when the guard would kill it. An agent that slept past the deadline kills at once.
+    /// Returns how long a fast shutdown may take before the server is killed (rule L3): a tenth of the lease, but
+    /// not past the time at which the guard would kill it. An agent that stalled past the deadline kills
+    /// immediately.
     public long fastAttempt(long now) {
         return Math.clamp(until() - rules.killBefore() - now, 0, rules.fastAttempt());
     }
 
-    /// L1c: a claim should be sent now: for the first lease of a term, or for the bus route that lapsed while the
-    /// peer route holds; not while the last one may still be read.
+    /// Whether to send a claim (rule L1c), either to start the lease or to restore an expired Kafka route while the
+    /// lease is valid. False while the previous claim may still be read back.
     public boolean claimDue(long now) {
         boolean wanted = leads() && (begun ? holds(now) && !busHolds(now) : true);
         return wanted && claims.values().stream().allMatch(sent -> now - sent >= rules.claimPatience());
     }
 
-    /// F5b: some standby has missed two grant requests, so the primary's position must go to the decision log.
+    /// Whether a standby has missed two grant requests, so that the primary's position must go to the decision log
+    /// (rule F5b).
     public boolean lacksPeerContact(long now) {
         return holds(now)
                 && !reign.voters().standbys().isEmpty()
                 && peer - rules.length() < now - 2 * rules.heartbeat();
     }
 
-    /// Whom to ask for grants, each at most once at a time: nobody before the lease has begun.
+    /// Returns the nodes to request grants from, one request at a time each. Empty without a valid lease.
     public Set<NodeId> grantsWanted(long now) {
         return holds(now) ? reign.voters().all() : Set.of();
     }
 
-    /// What the lease file has to say (rules L6, L7); only a lease that has begun has one.
+    /// Returns the content of the lease file (rules L6, L7). The lease must have begun.
     public LeaseRecord record(String boot, String dataDirectory) {
         if (!begun) {
             throw new IllegalStateException("a lease that has not begun has no record");
@@ -278,6 +282,6 @@ public final class LeaseClock {
 
     @Override
     public String toString() {
-        return begun ? "term " + reign.term() + ", bus until " + bus + ", peers until " + peer : "none";
+        return begun ? "term " + reign.term() + ", Kafka route until " + bus + ", peer route until " + peer : "none";
     }
 }

@@ -5,13 +5,13 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/// The lease file (rules L6, L7): what the guard enforces, and what a restarted agent goes on with. Deadlines are
-/// whole milliseconds of `CLOCK_BOOTTIME` in the run of the host that `boot` names; [LeaseClock#NEVER] for a route
-/// that never held. The guard kills `killBefore` milliseconds ahead of the latest deadline.
+/// The content of the lease file (rules L6, L7), which the guard enforces and a restarted agent resumes from.
+/// Deadlines are whole milliseconds of `CLOCK_BOOTTIME` in the boot identified by `boot`, or [LeaseClock#NEVER] for
+/// a route that was never valid. The guard kills the server `killBefore` milliseconds before the latest deadline.
 ///
-/// `extended` is the deadline of rules L8 and L9. The guard reads only `bus` and `peer`, so the file's `peer` is the
-/// later of this record's `peer` and `extended`, and `full_peer` is this record's `peer`. `view` is the version that
-/// the agent had adopted: a restarted agent uses no older one (rule M1).
+/// `extended` is the deadline of rules L8 and L9. The guard reads only `bus` and `peer`, so the file's `peer` is
+/// the later of this record's `peer` and `extended`, and `full_peer` is this record's `peer`. `view` is the version
+/// that the agent had adopted; a restarted agent never uses an older one (rule M1).
 public record LeaseRecord(
         String boot, Term term, long bus, long peer, long killBefore, String dataDirectory, long extended, long view) {
 
@@ -27,7 +27,8 @@ public record LeaseRecord(
         return Math.max(Math.max(bus, peer), extended);
     }
 
-    /// A renewal is worth a write when it moves a deadline by half a heartbeat, or anything else changed.
+    /// Whether `next` should be written: a deadline moved by at least half a heartbeat interval, or another field
+    /// changed.
     public boolean isStale(LeaseRecord next, LeaseRules rules) {
         boolean same = boot.equals(next.boot)
                 && term.equals(next.term)
@@ -38,14 +39,14 @@ public record LeaseRecord(
         return !same || next.bus - bus >= half || next.peer - peer >= half || next.until() - until() >= half;
     }
 
-    /// `name=value` lines.
+    /// Formats the record as `name=value` lines.
     public String text() {
         return "boot=" + boot + "\nterm=" + term + "\nbus=" + bus + "\npeer=" + Math.max(peer, extended)
                 + "\nkill_before=" + killBefore + "\ndata_directory=" + dataDirectory + "\n"
                 + (extended > peer ? "full_peer=" + peer + "\n" : "") + (view > 0 ? "view=" + view + "\n" : "");
     }
 
-    /// Empty for anything that is not whole: what cannot be read proves no lease.
+    /// Parses a lease file. Returns empty for incomplete content, which proves no lease.
     public static Optional<LeaseRecord> parse(String text) {
         Map<String, String> values = new HashMap<>();
         text.lines()

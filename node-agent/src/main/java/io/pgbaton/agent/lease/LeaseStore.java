@@ -5,19 +5,20 @@ import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.report.PrimaryPosition;
 import java.util.Optional;
 
-/// The files that agent and guard share.
+/// The files shared by the agent and the guard.
 public interface LeaseStore {
 
-    /// The lease file as it stands, whatever it says; empty when there is none.
+    /// Returns the raw content of the lease file, if it exists.
     Optional<String> read();
 
-    /// Old content or new, never half of it. It need not survive the host: a lease does not.
+    /// Replaces the lease file atomically. The write need not be durable, because a lease does not survive a
+    /// reboot.
     void write(LeaseRecord lease);
 
     void remove();
 
-    /// Stores a view durably. A restarted primary finds its voters in it while the decision log cannot be read
-    /// (V1, V2), and a lost log is restored from it (rule O6).
+    /// Stores a view durably. A restarted primary takes its voters from it while the decision log is unavailable
+    /// (rules V1, V2), and a lost decision log is restored from it (rule O6).
     void keepView(ClusterView view);
 
     Optional<ClusterView> keptView();
@@ -27,6 +28,6 @@ public interface LeaseStore {
 
     Optional<PrimaryPosition> keptPosition();
 
-    /// The highest term the guard has given up in this node's name ([Term#NONE]: none).
+    /// Returns the highest term that the guard has fenced, or [Term#NONE].
     Term fencedByGuard();
 }

@@ -2,32 +2,36 @@ package io.pgbaton.agent.lease;
 
 import io.pgbaton.contracts.id.Term;
 
-/// What this node has bound itself to. It stands on disk before it is acted upon or told.
+/// The node's durable protocol state. It is written to disk before it is acted on or reported. Terms never
+/// decrease.
 ///
-/// `promised` is the highest term it has promised, `fenced` the highest under which it may never write again,
-/// `term` the one it acts under, `view` the version of the view it has adopted; `atRest` is set by an operator's
-/// stop and cleared by a start. The terms only grow.
+/// @param promised the highest term that the node has promised
+/// @param fenced the highest term in which it may never write again
+/// @param term its current term
+/// @param view the version of the view that it has adopted
+/// @param atRest set when an operator stops the server, and cleared by a start
 public record Standing(Term promised, Term fenced, Term term, long view, boolean atRest) {
 
     public static final Standing NEW = new Standing(Term.NONE, Term.NONE, Term.NONE, 0, false);
 
-    /// Rule F7: a promotion under an older term than promised, or under a fenced one, changes nothing (S2).
+    /// Whether the node may be promoted in this term, which must be neither below the promised term nor fenced
+    /// (rules F7, S2).
     public boolean mayPromote(Term asked) {
         return asked.isAtLeast(promised) && asked.isAbove(fenced);
     }
 
-    /// Rule F4: a term below the promised one is not promised any more; promising twice is promising once.
+    /// Whether the node may promise this term (rule F4). Repeating a promise has no effect.
     public boolean mayPromise(Term asked) {
         return asked.isAtLeast(promised);
     }
 
-    /// May the server beside this agent be writable under `asked`?
+    /// Whether the server may be writable in this term.
     public boolean mayWrite(Term asked) {
         return asked.isAbove(Term.NONE) && asked.isAbove(fenced);
     }
 
-    /// It gave up the term it acts under, and `now` is a newer one: it may have been primary, and must look back
-    /// before it follows.
+    /// Whether the node's term is fenced and `now` is newer. The node may have been primary, so it must check for
+    /// diverged WAL before it follows.
     public boolean gaveUpBefore(Term now) {
         return term.isAbove(Term.NONE) && !mayWrite(term) && now.isAbove(term);
     }
@@ -36,13 +40,13 @@ public record Standing(Term promised, Term fenced, Term term, long view, boolean
         return new Standing(Term.highest(promised, asked), fenced, term, view, atRest);
     }
 
-    /// Rules L3, L4: gives up every term up to `given`. Only a promotion under a higher one lifts it.
+    /// Fences every term up to `upTo` (rules L3, L4). Only a promotion in a higher term makes the node writable
+    /// again.
     public Standing fence(Term given) {
         return new Standing(promised, Term.highest(fenced, given), term, view, atRest);
     }
 
-    /// Acts under `term` from now on, as the view's version `version` says. The version goes back only when an
-    /// older view was restored (rule O6).
+    /// Adopts a term and a view version. The version decreases only if an older view was restored (rule O6).
     public Standing adopt(Term adopted, long version) {
         Term acting = Term.highest(term, adopted);
         return new Standing(

@@ -1,9 +1,9 @@
 package io.pgbaton.agent.lease;
 
-/// Where a [Standing] survives a power failure. [#write] returns when it would.
+/// Durable storage for a [Standing]. [#write] returns only when the state would survive a power failure.
 public interface StandingStore {
 
-    /// What was written last; [Standing#NEW] when nothing ever was.
+    /// Returns the last state written, or [Standing#NEW] if there is none.
     Standing read();
 
     void write(Standing standing);

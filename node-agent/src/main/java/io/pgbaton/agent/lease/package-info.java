@@ -1,4 +1,5 @@
-/// May this node promise, promote, write? Values only: no clock, no disk, no bus.
+/// The lease rules that decide whether this node may promise, be promoted or accept writes. Pure: no clock, disk or
+/// network access.
 @NullMarked
 package io.pgbaton.agent.lease;
 

@@ -12,11 +12,11 @@ import io.pgbaton.contracts.report.ViewOffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
-/// What the decision log of this node's cluster says, read record by record: the view in force and what is asked of
-/// this node. Records that are not based on the version in force are counted and change nothing (rules S2, O4).
+/// The state of this cluster's decision log, built record by record: the current view and the commands for this
+/// node. Records that are not based on the current version are counted and ignored (rules S2, O4).
 ///
-/// `lost` is true from the moment the log is found to be new or expired until it has a view again (rule O6). The node
-/// keeps using the view that it had, but no claim is valid.
+/// `lost` is true from when the decision log is found to be new or expired until it has a view again (rule O6).
+/// Meanwhile the node keeps its previous view, but no claim is valid.
 public record DecisionLog(NodeId me, ClusterView view, Orders orders, long ignored, boolean lost) {
 
     public static DecisionLog unread(ClusterId cluster, NodeId me) {
@@ -34,17 +34,18 @@ public record DecisionLog(NodeId me, ClusterView view, Orders orders, long ignor
         return switch (decision) {
             case Decision.ViewChanged changed -> comesNext(changed) ? enter(changed.view()) : ignore();
             case Decision.Freeze freeze -> isOpen(freeze) ? with(orders.order(freeze)) : ignore();
-            // changes nothing: [#upholds] tells what it is worth where it stands
+            // A claim changes no state. [#upholds] decides whether it is valid at this position.
             case Decision.Claim _ -> this;
             case Decision.NodeCommand command -> inForce(command) ? order(command) : ignore();
         };
     }
 
-    /// The first view read is where a reader that starts in the middle of the log begins (rule O5). Later ones must
-    /// follow the one in force; the daily copy of the view in force changes nothing.
+    /// Whether a view change applies. A reader that starts in the middle of the decision log accepts the first view
+    /// it reads (rule O5). Later views must be based on the current one, so the daily rewrite of the current view
+    /// has no effect.
     private boolean comesNext(Decision.ViewChanged changed) {
         long version = changed.view().version();
-        // in a new log, only a restore takes this node back to an older view
+        // In a new decision log, only a restore takes this node back to an older view.
         boolean replaces = lost && (version >= view.version() || changed.reason() == Reason.VIEW_RESTORED);
         boolean first = view.version() == 0 || replaces;
         return version == changed.basedOn() + 1
@@ -52,8 +53,8 @@ public record DecisionLog(NodeId me, ClusterView view, Orders orders, long ignor
                 && (replaces || changed.view().term().isAtLeast(view.term()));
     }
 
-    /// L1c: is a claim good that comes next, after all that was read so far? Its node is the view's primary,
-    /// under its term, and no election is open. Readers, service and agents alike, judge it alike.
+    /// Whether `claim` is valid as the next record (rule L1c): its node is the view's primary, its term is the
+    /// view's term, and no election is open. The failover service and all agents apply the same rule.
     public boolean upholds(Decision.Claim claim) {
         boolean named = !lost
                 && claim.cluster().equals(view.cluster())
@@ -66,13 +67,14 @@ public record DecisionLog(NodeId me, ClusterView view, Orders orders, long ignor
                 };
     }
 
-    /// The newest term the log speaks of: that of the open election, else the view's.
+    /// Returns the term of the open election, or else the view's term.
     public Term newestTerm() {
         return orders.openElection().map(Decision.Freeze::term).orElse(view.term());
     }
 
-    /// The lowest term for which an agent that starts now may vote (rule L8). If an election is open or halted, an
-    /// earlier run may have promised its term, and a lost or restored state directory would not show that.
+    /// Returns the lowest term for which a newly started agent may vote (rule L8). If an election is open or
+    /// halted, an earlier agent process may have promised its term, and a lost or restored state directory would
+    /// not show that.
     public Term lowestVotableTerm() {
         return switch (view.phase()) {
             case Phase.Freezing _, Phase.Halted _ -> view.term().next();
@@ -80,7 +82,8 @@ public record DecisionLog(NodeId me, ClusterView view, Orders orders, long ignor
         };
     }
 
-    /// The offer that this node sends while the log has no view (rule O6). `stored` is the view on its disk.
+    /// Returns the offer that this node sends while the decision log has no view (rule O6). `stored` is the view on
+    /// its disk.
     public Optional<ViewOffer> offer(Optional<ClusterView> stored, String boot, boolean leaseHeld) {
         Optional<ClusterView> known =
                 view.version() == 0 ? stored : Optional.of(view).filter(_ -> lost);
@@ -93,7 +96,7 @@ public record DecisionLog(NodeId me, ClusterView view, Orders orders, long ignor
                         leaseHeld));
     }
 
-    /// Something newer than a promotion of this node under `term` is in the log (rules S2, F9).
+    /// Whether the decision log has superseded a promotion of this node in `term` (rules S2, F9).
     public boolean overtakes(Term term) {
         return newestTerm().isAbove(term) || !iAmPrimary();
     }
@@ -102,9 +105,9 @@ public record DecisionLog(NodeId me, ClusterView view, Orders orders, long ignor
         return view.version() > 0 && command.basedOn() == view.version();
     }
 
-    /// A freeze belongs to the election that the view in force has opened. One of another term comes with a view
-    /// that lost (rule O4): two views may have the same number, and a promise to the loser's term could never be
-    /// taken back.
+    /// Whether the freeze belongs to the election opened by the current view. A freeze for another term comes from
+    /// a competing view that lost (rule O4). Two views can have the same version, and a promise for the losing term
+    /// could never be withdrawn.
     private boolean isOpen(Decision.Freeze freeze) {
         return inForce(freeze)
                 && view.phase() instanceof Phase.Freezing freezing
@@ -119,7 +122,7 @@ public record DecisionLog(NodeId me, ClusterView view, Orders orders, long ignor
         return command.node().equals(me) ? with(orders.order(command)) : this;
     }
 
-    /// What was to be done once is done.
+    /// Marks a one-time service action as done.
     public DecisionLog served(Decision.Serve done) {
         return with(orders.served(done));
     }
@@ -136,13 +139,13 @@ public record DecisionLog(NodeId me, ClusterView view, Orders orders, long ignor
         return view.isPrimary(me);
     }
 
-    /// The view's primary when it is somebody else.
+    /// Returns the view's primary, unless it is this node.
     public Optional<NodeId> otherPrimary() {
         return view.primary().filter(node -> !node.equals(me));
     }
 
-    /// Whom this node is to stream from: as the view says, as the last command says for a node the view does not
-    /// know yet, else from the primary.
+    /// Returns the node to stream from: the upstream in the view, else the one in the last command (for a node that
+    /// is not in the view yet), else the primary.
     public Optional<NodeId> upstream() {
         Optional<NodeId> said = view.member(me)
                 .flatMap(member -> Optional.ofNullable(member.upstream()))

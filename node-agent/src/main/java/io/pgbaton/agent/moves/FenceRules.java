@@ -10,7 +10,7 @@ import io.pgbaton.contracts.report.Role;
 import io.pgbaton.contracts.report.ServerState;
 import java.util.Optional;
 
-/// When this node has to give its terms up (rules L3, L4, L7, F8). As pure as the [Reconciler] that asks it.
+/// Pure rules that decide when this node must be fenced (rules L3, L4, L7, F8). Used by the [Reconciler].
 final class FenceRules {
 
     private final MoveSituation now;
@@ -29,7 +29,8 @@ final class FenceRules {
         return asked().or(this::releaseAfterCrash).or(this::fenceOldPrimary);
     }
 
-    /// Its files are gone, and its server with them. One that this agent has never seen may live elsewhere.
+    /// Releases the term if the data directory of a known primary has disappeared. A server that this agent has
+    /// never observed may be running elsewhere.
     Optional<Move> withoutData() {
         return now.server().is(Role.PRIMARY) ? releaseAfterCrash() : Optional.empty();
     }
@@ -38,8 +39,8 @@ final class FenceRules {
         return asked().or(this::markStandbyFenced);
     }
 
-    /// L3: neither route holds for long enough any more, or the guard has acted already; in whatever state the
-    /// server is, and whatever is known of the log.
+    /// Fences if the lease is about to expire or the guard has already fenced (rule L3), regardless of the state of
+    /// the server and the decision log.
     Optional<Move> lapsed() {
         LeaseClock lease = now.lease().clock();
         if (now.lease().fenceDue()) {
@@ -47,7 +48,7 @@ final class FenceRules {
         }
         if (lease.begun() && !standing.mayWrite(lease.term())) {
             return Optional.of(
-                    new Move.Fence(lease.term(), Move.How.AT_ONCE, "the guard gave term " + standing.fenced() + " up"));
+                    new Move.Fence(lease.term(), Move.How.AT_ONCE, "the guard fenced term " + standing.fenced()));
         }
         boolean unfounded = now.server().state() == ServerState.RUNNING
                 && now.server().is(Role.PRIMARY)
@@ -56,32 +57,32 @@ final class FenceRules {
         return unfounded ? Optional.of(withoutLease(before(view.term()))) : Optional.empty();
     }
 
-    /// F9: a server that was writable before anybody gave leases claims as soon as it is registered, and obeys an
-    /// election that was opened before.
+    /// A server that was writable before it had any lease claims as soon as it is registered, but is fenced if an
+    /// election was opened first (rule F9).
     Optional<Move> firstOvertaken() {
         boolean overtaken = !now.lease().holds() && log.orders().openElection().isPresent();
         return overtaken ? Optional.of(withoutLease(view.term())) : Optional.empty();
     }
 
     private static Move withoutLease(Term given) {
-        return new Move.Fence(given, Move.How.AT_ONCE, "the server is writable and holds no lease");
+        return new Move.Fence(given, Move.How.AT_ONCE, "the server is writable without a lease");
     }
 
     Optional<Move> asked() {
         return log.orders()
                 .pending(Decision.Fence.class)
                 .filter(fence -> standing.mayWrite(fence.term()))
-                .map(fence -> new Move.Fence(fence.term(), Move.How.CLEAN, "the failover service asked for it"));
+                .map(fence -> new Move.Fence(fence.term(), Move.How.CLEAN, "requested by the failover service"));
     }
 
-    /// L4: the server this node was primary with is gone, so the term is given back at once.
+    /// Releases the term immediately when the primary's server is down (rule L4).
     private Optional<Move> releaseAfterCrash() {
         return actsAsPrimary()
-                ? Optional.of(new Move.Fence(view.term(), Move.How.AT_ONCE, "the server is gone"))
+                ? Optional.of(new Move.Fence(view.term(), Move.How.AT_ONCE, "PostgreSQL is down"))
                 : Optional.empty();
     }
 
-    /// F8: somebody else is primary under a newer term, and this node was primary when it went down.
+    /// Fences a node that went down as primary when another node is primary in a newer term (rule F8).
     private Optional<Move> fenceOldPrimary() {
         boolean old = log.otherPrimary().isPresent()
                 && now.server().is(Role.PRIMARY)
@@ -89,15 +90,15 @@ final class FenceRules {
                 && view.term().isAbove(standing.term());
         return old
                 ? Optional.of(new Move.Fence(
-                        standing.term(), Move.How.AT_ONCE, "another node became primary while this one was away"))
+                        standing.term(), Move.How.AT_ONCE, "another node became primary while this node was unavailable"))
                 : Optional.empty();
     }
 
-    /// L7: this node acts as primary and its server is in recovery: somebody restarted it, or a promotion broke
-    /// off. It may have been told to promote already and become writable yet, so a release (L4) needs its end.
+    /// Fences a primary whose server is in recovery, because it was restarted or a promotion was interrupted (rule
+    /// L7). A pending promotion could still make it writable, so the server must stop before the release (rule L4).
     private Optional<Move> markStandbyFenced() {
         return actsAsPrimary()
-                ? Optional.of(new Move.Fence(view.term(), Move.How.AT_ONCE, "the server came back as a standby"))
+                ? Optional.of(new Move.Fence(view.term(), Move.How.AT_ONCE, "PostgreSQL restarted as a standby"))
                 : Optional.empty();
     }
 
@@ -107,9 +108,9 @@ final class FenceRules {
                 && (standing.term().equals(view.term()) || isOverAndNotTakenUp());
     }
 
-    /// F9, F10: a term that this node has not taken up when an election is opened against it. Who was primary
-    /// already owes a release all the same. A lease that has begun, of this term or of an older one, goes on by
-    /// standbys that hear it and therefore promise nothing.
+    /// Whether an election was opened against a term that this node has not adopted yet (rules F9, F10). A node
+    /// that was already primary must still release it. Otherwise a lease of this or an older term would be renewed
+    /// by standbys, which would then never promise.
     private boolean isOverAndNotTakenUp() {
         boolean bound = view.reign().timeline() != null || now.lease().clock().begun();
         return bound && log.orders().openElection().isPresent();
@@ -121,10 +122,11 @@ final class FenceRules {
         return new Move.Fence(
                 own,
                 Move.How.AT_ONCE,
-                view.nameOf(primary) + " is primary under term " + view.term() + ", and this server was writable");
+                view.nameOf(primary) + " is the primary in term " + view.term() + ", but this server was writable");
     }
 
-    /// All that was before a promotion under `next`, which stays possible unless this node acts under it already.
+    /// Returns the term to fence so that a promotion in `next` remains possible, unless the node is already in that
+    /// term.
     private Term before(Term next) {
         return Term.highest(standing.term(), new Term(Math.max(0, next.value() - 1)));
     }

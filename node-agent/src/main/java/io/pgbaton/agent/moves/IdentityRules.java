@@ -8,8 +8,8 @@ import io.pgbaton.contracts.report.Role;
 import io.pgbaton.contracts.report.ServerState;
 import java.util.Optional;
 
-/// Whether this agent and its data directory are the ones that the view means (rule D2). As pure as the
-/// [Reconciler] that asks it.
+/// Pure rules that check whether this agent and its data directory are the ones registered in the view (rule D2).
+/// Used by the [Reconciler].
 final class IdentityRules {
 
     private final MoveSituation now;
@@ -22,7 +22,7 @@ final class IdentityRules {
         this.view = log.view();
     }
 
-    /// What to do when they are not; empty when they are.
+    /// Returns the move for a mismatch, or empty if both match.
     Optional<Move> refuse() {
         return secondAgent().or(this::anotherSystem);
     }
@@ -32,13 +32,13 @@ final class IdentityRules {
         SystemId ofCluster = view.reign().systemId();
         return own == null || ofCluster == null || own.equals(ofCluster)
                 ? Optional.empty()
-                : Optional.of(new Move.Refuse("the data directory belongs to database system " + own + ", cluster "
-                        + view.cluster() + " is " + ofCluster + ": nothing is touched; clone the node into an empty"
-                        + " data directory"));
+                : Optional.of(new Move.Refuse("the data directory has system identifier " + own + ", but cluster "
+                 + view.cluster() + " has " + ofCluster + "; the data is left unchanged. Clone the node into an empty"
+                 + " data directory."));
     }
 
-    /// D2: another agent is in force for this node, as the view says: this one touches nothing. The failover service
-    /// tells people. A writable server is let be only as long as it may be the one which that agent keeps.
+    /// Refuses to act if the view registers another agent for this node (rule D2). The failover service reports
+    /// that. A writable server is left running only while it may be the one that the other agent manages.
     private Optional<Move> secondAgent() {
         String own = now.past().installation();
         String inForce = view.member(log.me())
@@ -48,19 +48,19 @@ final class IdentityRules {
         boolean second = own != null && !own.equals(inForce);
         LeaseClock lease = now.lease().clock();
         if (second && lease.begun()) {
-            // `installation` was lost, and `lease` was not: nobody counts what would renew it
+            // The `installation` file was lost but `lease` was not. This agent's renewals would be ignored.
             return Optional.of(new Move.Fence(
                     lease.term(),
                     Move.How.AT_ONCE,
-                    "another agent speaks for this node, and its lease is not renewed"));
+                    "another agent is registered for this node, so this agent's lease cannot be renewed"));
         }
         if (second
                 && log.iAmPrimary()
                 && log.orders().openElection().isPresent()
                 && now.server().state() == ServerState.RUNNING) {
-            // F3: who still streams from it takes it for the primary, and promises nothing
+            // Standbys that still stream from this server consider the primary alive and do not promise (rule F3).
             return Optional.of(new Move.Fence(
-                    view.term(), Move.How.AT_ONCE, "an election is open against this node's agent of before"));
+                    view.term(), Move.How.AT_ONCE, "an election is open to replace this node's previous agent"));
         }
         boolean writable =
                 now.server().state() == ServerState.RUNNING && now.server().is(Role.PRIMARY);
@@ -69,14 +69,13 @@ final class IdentityRules {
                 && !now.lease().holds();
         return second && (!writable || perhapsItsServer)
                 ? Optional.of(new Move.Refuse(
-                        "another agent speaks for node " + log.me() + " of cluster " + view.cluster() + ", the one at "
+                        "another agent is registered for node " + log.me() + " of cluster " + view.cluster() + " at "
                                 + view.member(log.me())
                                         .map(member ->
                                                 member.profile().address().url())
                                         .orElse("?")
-                                + ": this one touches nothing. Stop it, or give it a node_id of its own; when the"
-                                + " other is gone for good, it takes over by itself, once its advertised_peer_url leads"
-                                + " to it",
+                                + ". Stop this agent or give it a unique node_id. If the other agent is permanently gone,"
+                                 + " this agent takes over automatically once it is reachable at its advertised_peer_url.",
                         false))
                 : Optional.empty();
     }

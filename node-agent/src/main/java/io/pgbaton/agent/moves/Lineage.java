@@ -11,9 +11,11 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// Which term opened the timelines that this data directory follows, as far as this node knows (rule R4).
-/// `attempt` is a promotion that was begun and whose outcome has not been seen. `reached` is the highest timeline that
-/// is accounted for, null while nothing is known. A timeline that somebody's hand opened stands under [Term#NONE].
+/// Records which term created each timeline of this data directory, as far as this node knows (rule R4). A timeline
+/// created by a manual promotion is recorded with [Term#NONE].
+///
+/// @param attempt a promotion that was started and whose outcome has not been observed
+/// @param reached the highest timeline that is accounted for, or null if nothing is known
 public record Lineage(
         List<ClusterView.Opened> opened,
         @Nullable Attempt attempt,
@@ -25,7 +27,7 @@ public record Lineage(
         opened = List.copyOf(opened);
     }
 
-    /// A promotion under `term` of a server that was on timeline `from`.
+    /// A promotion in `term` of a server that was on timeline `from`.
     public record Attempt(Term term, Timeline from) {}
 
     public Lineage attempting(Term term, Timeline from) {
@@ -33,7 +35,8 @@ public record Lineage(
         return new Lineage(before.opened(), new Attempt(term, from), before.reached());
     }
 
-    /// The server is on timeline `now`, and has followed nobody since the attempt: what lies above it was opened here.
+    /// Resolves the pending attempt. The server has not followed any upstream since, so a higher timeline was
+    /// created here.
     public Lineage settled(Timeline now) {
         if (attempt == null) {
             return this;
@@ -41,12 +44,12 @@ public record Lineage(
         return now.compareTo(attempt.from()) > 0 ? opened(now, attempt.term()) : new Lineage(opened, null, reached);
     }
 
-    /// The server accepts writes on timeline `now`, which no promotion by this agent has opened.
+    /// Records that the server is writable on a timeline that this agent did not create.
     public Lineage writableOn(Timeline now) {
         return attempt == null && exceedsWhatIsKnown(now) ? opened(now, Term.NONE) : this;
     }
 
-    /// Has this node not yet seen how its server came to timeline `now`? It may have found it in an archive, too.
+    /// Whether it is unknown how the server reached this timeline. It may also have found it in an archive.
     private boolean exceedsWhatIsKnown(Timeline now) {
         return reached != null && now.compareTo(reached) > 0;
     }
@@ -58,8 +61,8 @@ public record Lineage(
         return new Lineage(longer, null, now);
     }
 
-    /// A server on timeline `own`, primary or attached as `view` says: on the primary's timeline it has the primary's
-    /// history.
+    /// Takes over the primary's history for a server that is the primary or an attached standby, if it is on the
+    /// primary's timeline.
     public Lineage attachedUnder(ClusterView view, Timeline own) {
         ClusterView.Reign reign = view.reign();
         return view.phase() instanceof Phase.Steady && own.equals(reign.timeline())
@@ -67,17 +70,18 @@ public record Lineage(
                 : this;
     }
 
-    /// How the own timelines stand to those of the server that is to be followed.
+    /// The result of comparing the local timelines with those of the intended upstream.
     public sealed interface Kinship {
 
-        /// Nothing of it is another timeline of the same number.
+        /// No timeline ID refers to different timelines on the two servers.
         record Same() implements Kinship {}
 
-        /// `own` is another one than the server has under that number.
+        /// The upstream has a different timeline with the same ID as `local`.
         record Other(ClusterView.Opened own) implements Kinship {}
 
-        /// The other has timeline `own`, too, and what is written there decides. `strange`: nobody saw how the own
-        /// server came to it, though somebody should have; what cannot be compared is then another one.
+        /// Both servers have this timeline ID, and only the WAL contents can show whether they match. `unexplained`
+        /// means that the agent should have observed how the server reached the timeline but did not; if the WAL
+        /// cannot be compared, the timelines are then treated as different.
         record Untold(ClusterView.Opened own, boolean strange) implements Kinship {
 
             public Kinship told(boolean same) {
@@ -86,8 +90,8 @@ public record Lineage(
         }
     }
 
-    /// `known` is what the view says of the cluster's history. `trusting` what was seen leaves nothing to compare;
-    /// otherwise it has been seen to fail.
+    /// Compares the timelines. `known` is the cluster's history according to the view. With `trusting`, timelines
+    /// that are accounted for need no comparison; the caller clears it once that assumption has failed.
     public Kinship kinship(
             List<ClusterView.Opened> known, TimelineHistory ours, TimelineHistory theirs, boolean trusting) {
         Optional<ClusterView.Opened> taken = taken(known, theirs::has);
@@ -115,16 +119,15 @@ public record Lineage(
         return reached != null && timeline.compareTo(reached) <= 0;
     }
 
-    /// May the primary have another timeline of a number that the own server follows, `onDisk` being the highest there
-    /// is a trace of? Then it is asked first.
+    /// Whether the primary may have a different timeline with the ID of a local one, so that it must be queried
+    /// before following. `onDisk` is the highest timeline found on disk.
     public boolean isInDoubt(List<ClusterView.Opened> known, Optional<Timeline> onDisk) {
         boolean untold = onDisk.filter(timeline -> !isAccounted(timeline)).isPresent() && !known.isEmpty();
         return attempt != null || untold || taken(known, _ -> true).isPresent();
     }
 
-    /// An own timeline that another server calls its own too (`has` says which it has), while the cluster's history
-    /// `known` names no such opening: the same number, another timeline. Where the cluster says nothing of a number
-    /// and of none above it, nothing is held against it.
+    /// Returns a local timeline whose ID the other server also has (`has`) but whose creation is not in the
+    /// cluster's history `known`. There is no conflict if `known` has no entry for that ID or a higher one.
     private Optional<ClusterView.Opened> taken(List<ClusterView.Opened> known, Predicate<Timeline> has) {
         return opened.stream()
                 .filter(own -> has.test(own.timeline()))

@@ -8,46 +8,46 @@ import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.request.CloneOptions;
 import org.jspecify.annotations.Nullable;
 
-/// Everything an agent can do with its server. Each command of the failover service has its move here, by the same
-/// name; a test compares the two.
+/// An action that the agent takes on its server. Each command of the failover service has a move with the same
+/// name; a test checks this.
 public sealed interface Move {
 
-    /// Nothing to do, and why.
+    /// No action is needed.
     record Stay(String why) implements Move {}
 
-    /// The data directory belongs to another database system, or the node to another agent: touch nothing. `isNews`
-    /// when nobody else tells people.
+    /// Takes no action, because the data directory belongs to another database system or the node to another agent.
+    /// `shouldReport` is true if no other component reports the problem.
     record Refuse(String why, boolean isNews) implements Move {
         Refuse(String why) {
             this(why, true);
         }
     }
 
-    /// Give up every term up to `term`: first the server's end (`how`), then the mark on disk, then the word of it
-    /// (rules L3, L4).
+    /// Fences every term up to `term`: stops the server, records the fence on disk, and then reports it (rules L3,
+    /// L4).
     record Fence(Term term, How how, String why) implements Move {
 
-        /// L3: the lease runs out. Gently while there is time for it.
+        /// Returns the fence for an expiring lease (rule L3), with a fast shutdown if there is time for one.
         public static Fence lapsed(LeaseClock lease, long now) {
             How how = lease.fastAttempt(now) > 0 ? How.FAST : How.AT_ONCE;
-            return new Fence(lease.term(), how, "the lease of term " + lease.term() + " ran out");
+            return new Fence(lease.term(), how, "the lease of term " + lease.term() + " expired");
         }
     }
 
-    /// How the server ends before a fence.
+    /// How the server is stopped for a fence.
     enum How {
-        /// A shutdown checkpoint that standbys receive, as a switchover needs.
+        /// A shutdown whose checkpoint reaches the standbys, as a switchover requires.
         CLEAN,
-        /// A fast shutdown for at most a tenth of the lease, then at once: the lease runs out (rule L3).
+        /// A fast shutdown for at most a tenth of the lease, then an immediate stop (rule L3).
         FAST,
-        /// At once: nothing may be written any more.
+        /// An immediate stop, so that nothing more is written.
         AT_ONCE
     }
 
-    /// Start the server, always as a standby (rule L5).
+    /// Starts the server, always as a standby (rule L5).
     record Start(Source source) implements Move {}
 
-    /// Whom a started server streams from.
+    /// The upstream of a server that is started.
     sealed interface Source {}
 
     record AsConfigured() implements Source {}
@@ -56,28 +56,29 @@ public sealed interface Move {
 
     record From(NodeId upstream) implements Source {}
 
-    /// Stop the server and leave it stopped.
+    /// Stops the server and keeps it stopped.
     record Stop() implements Move {}
 
-    /// An operator lets the server run again; the start follows by itself.
+    /// Allows a stopped server to run again. The start follows automatically.
     record Resume() implements Move {}
 
-    /// Do once what an operator asked for; the server runs.
+    /// Runs a one-time service action requested by an operator on the running server.
     record Serve(Decision.Serve order) implements Move {}
 
-    /// Promise the election's term, stop receiving, answer (rule F4). `asked` tells one asking from the next.
+    /// Promises the election's term, stops the WAL receiver and responds (rule F4). `requestNumber` distinguishes
+    /// repeated freezes.
     record Freeze(Decision.Freeze election, long asked) implements Move {}
 
     record Promote(Decision.Promote command) implements Move {}
 
-    /// Act under the view's term from now on.
+    /// Adopts the view's term.
     record Adopt(Term term, long view) implements Move {}
 
     record Follow(NodeId upstream) implements Move {}
 
     record Rejoin(NodeId upstream, boolean cloneAllowed) implements Move {}
 
-    /// `request` is the order it comes from, null for one that does not say.
+    /// Clones from `upstream`. `request` is the ID of the originating request, if the command has one.
     record Clone(
             NodeId upstream, CloneOptions options, @Nullable RequestId request) implements Move {}
 }

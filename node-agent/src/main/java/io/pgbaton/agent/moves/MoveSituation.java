@@ -9,11 +9,11 @@ import io.pgbaton.contracts.report.Role;
 import io.pgbaton.contracts.report.ServerState;
 import org.jspecify.annotations.Nullable;
 
-/// All that decides the next move, at one moment.
+/// A snapshot of all inputs that decide the next move.
 public record MoveSituation(DecisionLog log, Standing standing, Lease lease, Server server, Past past) {
 
-    /// The lease, and the moment of this look by the lease's own clock. `granted`: what this node has granted to
-    /// another one still binds it.
+    /// The lease, and the time of the snapshot on the lease's clock. `granted` is whether a grant that this node
+    /// gave is still active.
     public record Lease(LeaseClock clock, long now, boolean granted) {
 
         public Lease(LeaseClock clock, long now) {
@@ -29,10 +29,14 @@ public record MoveSituation(DecisionLog log, Standing standing, Lease lease, Ser
         }
     }
 
-    /// The server as last seen. `role` is what it said it is; while it is down, what it was. `attached` means
-    /// its receiver streams from `upstream`; `detachedMillis` for how long it has not, or, of a server that is
-    /// starting, for how long its recovery has waited for log that lies nowhere here. `answers` is whether a
-    /// server that runs lets its agent in: of one that does not, it is known from whom it is set to stream.
+    /// The server as last observed.
+    ///
+    /// @param role the role that the server reported, or its last role while it is down
+    /// @param upstream the replication state. `attached` means that the WAL receiver is streaming. `detachedMillis`
+    ///   is how long it has not been streaming or, for a starting server, how long recovery has waited for missing
+    ///   WAL.
+    /// @param answers whether the running server accepts the agent's connections. If not, only the configured
+    ///   upstream is known.
     public record Server(
             ServerState state,
             @Nullable Role role,
@@ -53,10 +57,15 @@ public record MoveSituation(DecisionLog log, Standing standing, Lease lease, Ser
         public static final Upstream NONE = new Upstream(null, false, 0);
     }
 
-    /// What the agent remembers: has it read the log to its end once (rule R1), was a rebuild cut short, how
-    /// many freezes had it read when it answered last, may it clone by itself,
-    /// how long ago it gave a term up (`Long.MAX_VALUE`: never), which order to clone it carried out last, which
-    /// installation of an agent it is (rule D2).
+    /// What the agent remembers.
+    ///
+    /// @param caughtUp whether it has read the decision log to its end once (rule R1)
+    /// @param halfRebuilt whether a rewind or clone was interrupted
+    /// @param answered the number of freezes it had read when it last responded
+    /// @param cloneAllowed whether it may clone automatically
+    /// @param gaveUpMillisAgo the time since it last fenced a term, or `Long.MAX_VALUE` if it never has
+    /// @param cloned the last clone request that it completed
+    /// @param installation its installation ID (rule D2)
     public record Past(
             boolean caughtUp,
             boolean halfRebuilt,

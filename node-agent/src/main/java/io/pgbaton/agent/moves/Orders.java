@@ -7,9 +7,11 @@ import io.pgbaton.contracts.id.NodeId;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// What the decision log asks of this node beyond what the view says by itself: the election that is open, the last
-/// command, and the last start or stop. `asked` counts the freezes read so far: one that is repeated asks for
-/// another answer, since the first may be lost. `serve` is to be done once, and taken away with [#served].
+/// The commands in the decision log that apply to this node: the open election, the last command, and the last
+/// start or stop.
+///
+/// `freezeCount` counts the freezes read so far. A repeated freeze needs another response, because the first may
+/// have been lost. `serve` runs once and is removed with [#served].
 public record Orders(
         Decision.@Nullable Freeze freeze,
         long asked,
@@ -17,7 +19,7 @@ public record Orders(
         Rest rest,
         Decision.@Nullable Serve serve) {
 
-    /// An operator's last word on whether the server shall run; `UNSAID` leaves it as it stands on disk.
+    /// Whether an operator last requested the server to run or to stop. `UNSAID` keeps the state that is on disk.
     public enum Rest {
         UNSAID,
         STOPPED,
@@ -41,7 +43,7 @@ public record Orders(
         };
     }
 
-    /// F5a: a promotion that is asked for once more does not say again where the end of the old primary's log is.
+    /// Keeps the location of the old primary's WAL tail, which a repeated promote command omits (rule F5a).
     private Decision.Promote withTail(Decision.Promote promote) {
         return promote.tail() == null
                         && command instanceof Decision.Promote before
@@ -51,13 +53,13 @@ public record Orders(
                 : promote;
     }
 
-    /// Without `done`, unless another one has come since.
+    /// Removes `done`, unless another action has replaced it.
     Orders served(Decision.Serve done) {
         return done.equals(serve) ? new Orders(freeze, asked, command, rest, null) : this;
     }
 
-    /// Drops what the new view has overtaken: an election that is over, a command of an older term, the word to
-    /// stop of a switchover that was given up.
+    /// Drops what the new view supersedes: a finished election, a command of an older term, and the fence of an
+    /// aborted switchover.
     Orders under(ClusterView view) {
         boolean open = freeze != null
                 && view.phase() instanceof Phase.Freezing freezing
@@ -75,7 +77,7 @@ public record Orders(
         return kind.isInstance(command) ? Optional.of(kind.cast(command)) : Optional.empty();
     }
 
-    /// The node a follow, rejoin or clone names, if one is pending.
+    /// Returns the upstream of the pending follow, rejoin or clone, if any.
     public Optional<NodeId> upstreamNamed() {
         return switch (command) {
             case Decision.Follow follow -> Optional.of(follow.upstream());

@@ -5,53 +5,53 @@ import io.pgbaton.agent.lease.Standing;
 import io.pgbaton.contracts.decision.Decision;
 import io.pgbaton.contracts.id.Term;
 
-/// The way to a writable server, step by step (rules F7, L1c, L5, L6, F9, F10). Whoever carries out a step looks at
-/// everything anew and asks for the next one; the same look gives the same step.
+/// The next step toward a writable server (rules F7, L1c, L5, L6, F9, F10). After each step, the caller takes a new
+/// snapshot and requests the next one. The same inputs always yield the same step.
 public sealed interface PromotionStep {
 
-    /// Nothing is done: a higher term is promised, or this one is fenced (S2).
+    /// Does nothing, because a higher term is promised or this term is fenced (rule S2).
     record Refuse(String why) implements PromotionStep {}
 
-    /// Something newer came before anything had begun.
+    /// Stops, because a newer decision arrived before the lease began.
     record GiveWay() implements PromotionStep {}
 
-    /// Fetch what the old primary's disk still holds (rule F5a).
+    /// Fetches the remaining WAL from the old primary's disk (rule F5a).
     record FetchTail(Decision.Tail tail) implements PromotionStep {}
 
-    /// Promise the term on disk, then lead under it: [LeaseClock#lead].
+    /// Records the promise on disk, then calls [LeaseClock#lead].
     record Accept() implements PromotionStep {}
 
-    /// Send a claim (rule L1c), with a nonce of its own.
+    /// Sends a claim with a new nonce (rule L1c).
     record Claim() implements PromotionStep {}
 
-    /// Wait for news: a claim read back, a newer decision, the server's word.
+    /// Waits for the claim to be read back, a newer decision, or a change in the server's state.
     record Await() implements PromotionStep {}
 
-    /// Act under the term from now on, on disk, and *then* write the lease file, which the guard enforces (rule
-    /// L6).
+    /// Records the term on disk and *then* writes the lease file that the guard enforces (rule L6).
     record Arm() implements PromotionStep {}
 
-    /// `pg_promote`, on the connection that was opened before the first step.
+    /// Calls `pg_promote` on the connection that was opened before the first step.
     record Call() implements PromotionStep {}
 
-    /// The server is writable, by a lease.
+    /// The server is writable and holds a lease.
     record Done() implements PromotionStep {}
 
-    /// The promotion must not go on: it may still complete behind our back, so the server ends and the term is given
-    /// up (rules F9, L3). Also what F5a asks for when the tail matters more than this node.
+    /// Stops the server and fences the term, because the promotion could otherwise still complete (rules F9, L3).
+    /// Also used when a required WAL tail could not be fetched (rule F5a).
     record Abandon(String why) implements PromotionStep {}
 
-    /// The claim is not read back in time; nothing has begun, and it is tried again as long as it is asked for.
+    /// The claim was not read back in time. The lease has not begun, and the promotion is retried while the command
+    /// is pending.
     record Fail(String why) implements PromotionStep {}
 
-    /// Whether the tail was fetched.
+    /// The state of fetching the WAL tail.
     enum Fetched {
         NOT_YET,
         WHOLE,
         MISSED
     }
 
-    /// What was done so far for one command. `armed` is the term the lease file stands for.
+    /// The progress of one promote command. `armed` is the term in the lease file.
     record Progress(Fetched tail, Term armed, boolean called, boolean writable, boolean outOfTime) {
         public static final Progress NONE = new Progress(Fetched.NOT_YET, Term.NONE, false, false, false);
 
@@ -67,14 +67,14 @@ public sealed interface PromotionStep {
             return new Progress(tail, armed, true, writable, outOfTime);
         }
 
-        /// What the server says, and whether `promote_check_timeout` (after the call) or the bound on the wait
-        /// for the claim (before it) has passed.
+        /// Records the server's state and whether the current timeout has passed: the claim timeout before
+        /// `pg_promote` is called, `promote_check_timeout` after it.
         public Progress seen(boolean nowWritable, boolean late) {
             return new Progress(tail, armed, called, nowWritable, late);
         }
     }
 
-    /// One look. `now` is by the lease's clock.
+    /// The inputs of one step. `now` is on the lease's clock.
     record Look(DecisionLog log, Standing standing, LeaseClock lease, long now) {}
 
     static PromotionStep next(Decision.Promote command, Look look, Progress progress) {
@@ -86,15 +86,15 @@ public sealed interface PromotionStep {
         LeaseClock lease = look.lease();
         boolean leads = lease.term().equals(term);
         if (!leads && !look.standing().mayPromote(term)) {
-            return new Refuse("term " + look.standing().promised() + " is promised and term "
-                    + look.standing().fenced() + " given up");
+            return new Refuse("this node has promised term " + look.standing().promised() + " and is fenced up to term "
+             + look.standing().fenced());
         }
         boolean begun = leads && lease.begun();
         if (begun && lease.fenceDue(look.now())) {
-            return new Abandon("the lease ran out before the server was asked");
+            return new Abandon("the lease expired before pg_promote was called");
         }
         if (look.log().overtakes(term)) {
-            return begun ? new Abandon("a newer election overtook it") : new GiveWay();
+            return begun ? new Abandon("a newer election superseded the promotion") : new GiveWay();
         }
         Decision.Tail tail = command.tail();
         if (tail != null && !progress.writable()) {
@@ -102,8 +102,8 @@ public sealed interface PromotionStep {
                 return new FetchTail(tail);
             }
             if (progress.tail() == Fetched.MISSED && tail.required()) {
-                return new Abandon("the end of node " + tail.from()
-                        + "'s log could not be fetched, and on-server-crash is restart");
+                return new Abandon("the WAL tail of node " + tail.from()
+                        + " could not be fetched, and on-server-crash is restart");
             }
         }
         if (!leads) {
@@ -129,14 +129,14 @@ public sealed interface PromotionStep {
     private static PromotionStep afterCall(Decision.Promote command, Look look, Progress progress) {
         LeaseClock lease = look.lease();
         if (!lease.term().equals(command.term()) || !lease.begun() || lease.fenceDue(look.now())) {
-            return new Abandon("the lease ran out before the server was primary");
+            return new Abandon("the lease expired before the promotion completed");
         }
         if (progress.writable()) {
             return new Done();
         }
         if (look.log().overtakes(command.term())) {
-            return new Abandon("a newer election overtook it");
+            return new Abandon("a newer election superseded the promotion");
         }
-        return progress.outOfTime() ? new Abandon("not primary within promote_check_timeout") : new Await();
+        return progress.outOfTime() ? new Abandon("the promotion did not complete within promote_check_timeout") : new Await();
     }
 }

@@ -13,14 +13,14 @@ import io.pgbaton.contracts.request.ServiceAction;
 import java.util.Objects;
 import java.util.Optional;
 
-/// Chooses the next move from the situation alone, so that an agent that restarts, or has lost a command, arrives
-/// at the same place as one that has seen everything. Same situation, same move.
+/// Chooses the next move as a pure function of the situation. An agent that has restarted or missed a command
+/// therefore reaches the same state as one that has not.
 public final class Reconciler {
 
-    /// A standby that should stream and does not is looked into after this long.
+    /// How long a standby may be detached before the agent tries to rejoin it.
     private static final long DETACHED_TOO_LONG_MILLIS = 5_000;
 
-    /// So long may a recovery wait for a segment before somebody is asked whether it exists.
+    /// How long recovery may wait for a WAL segment before the agent checks whether the upstream has it.
     private static final long LACKS_LOG_MILLIS = 15_000;
 
     private final MoveSituation now;
@@ -42,13 +42,13 @@ public final class Reconciler {
     }
 
     private Move next() {
-        // before anything else, whatever is known of the log: the lease says so, not others
+        // Lease expiry comes first and does not depend on the decision log.
         Optional<Move> lapsed = fences.lapsed();
         if (lapsed.isPresent()) {
             return lapsed.get();
         }
         if (!now.past().caughtUp()) {
-            return new Move.Stay("the decision log is not read to its end yet");
+            return new Move.Stay("waiting to catch up with the decision log");
         }
         Optional<Move> first = new IdentityRules(now).refuse().or(this::promiseWithoutServer);
         if (first.isPresent()) {
@@ -59,14 +59,15 @@ public final class Reconciler {
             case REBUILDING -> new Move.Stay("the data directory is being rebuilt");
             case STOPPED, CRASHED -> whileDown();
             case STARTING -> whileStarting();
-            case STOPPING -> new Move.Stay("the server is neither up nor down yet");
+            case STOPPING -> new Move.Stay("PostgreSQL is starting or stopping");
             case HUNG -> whileHung();
             case RUNNING -> now.server().is(Role.PRIMARY) ? whileWritable() : whileStandby();
         };
     }
 
-    /// F4 without a server: nothing can be chosen here, but who has promised grants the old primary no lease any more
-    /// (rule L2), and the heartbeat says so. Not before its last grant has run out (rule F3).
+    /// Promises although the server is not running (rule F4). The node cannot be elected, but after promising it
+    /// stops granting the old primary's lease (rule L2), and its heartbeat reports that. It waits until its last
+    /// grant has expired (rule F3).
     private Optional<Move> promiseWithoutServer() {
         boolean bound = log.iAmPrimary() || now.lease().clock().begun();
         return log.orders()
@@ -87,10 +88,10 @@ public final class Reconciler {
                         Objects.requireNonNullElse(clone.options(), CloneOptions.NONE),
                         clone.request()))
                 .or(this::unfinishedClone)
-                .orElse(new Move.Stay("there is no data directory; `pgbaton standby clone` fills it"));
+                .orElse(new Move.Stay("the data directory is empty; run `pgbaton standby clone` to populate it"));
     }
 
-    /// Allowed in any case: it was asked for, and there is nothing left that it could replace.
+    /// Resumes an interrupted clone. This is always allowed, because it was requested and no data is left to lose.
     private Optional<Move> unfinishedClone() {
         return now.past().halfRebuilt()
                 ? log.otherPrimary().map(primary -> new Move.Rejoin(primary, true))
@@ -111,39 +112,40 @@ public final class Reconciler {
             return new Move.Rejoin(upstream.get(), cloneAllowed());
         }
         if (now.past().halfRebuilt()) {
-            return new Move.Stay("the data directory is half rebuilt and waits for a primary to come back from");
+            return new Move.Stay("the data directory is partly rebuilt; waiting for a primary to rejoin");
         }
         if (!mayFollow() && new StartDelay(now).othersElectFirst()) {
-            return new Move.Stay("the term is given up: the others elect first");
+            return new Move.Stay("this node is fenced; delaying the start so that the other nodes can elect a primary");
         }
         return new Move.Start(upstream.<Move.Source>map(Move.From::new).orElseGet(this::sourceWithoutUpstream));
     }
 
-    /// Before pgbaton knows a primary, a standby may go on as it was set up; later nobody is followed unasked.
+    /// Until a primary is registered, a standby keeps its configured upstream. After that, it follows only an
+    /// assigned upstream.
     private Move.Source sourceWithoutUpstream() {
         return view.primary().isEmpty() ? new Move.AsConfigured() : new Move.Nobody();
     }
 
-    /// A recovery that waits for log which is nowhere here is looked into, as one that is up and does not stream.
+    /// Rejoins a server whose recovery is waiting for missing WAL, like a running standby that does not stream.
     private Move whileStarting() {
         Optional<NodeId> upstream = mayFollow() ? log.upstream() : Optional.empty();
         return upstream.isPresent() && now.server().upstream().detachedMillis() > LACKS_LOG_MILLIS
                 ? new Move.Rejoin(upstream.get(), cloneAllowed())
-                : new Move.Stay("the server is neither up nor down yet");
+                : new Move.Stay("PostgreSQL is starting or stopping");
     }
 
     private Move whileHung() {
         if (!now.server().is(Role.PRIMARY)) {
-            // nobody counts on it, so what an operator asks for is done by force
-            return rest().or(this::restartAsked).orElse(new Move.Stay("the standby's server hangs"));
+            // Nothing depends on a hung standby, so an operator's stop or restart is forced.
+            return rest().or(this::restartAsked).orElse(new Move.Stay("the standby is not responding"));
         }
         if (log.otherPrimary().isPresent()) {
             return fences.forOther();
         }
-        // F1, L4: hung alone releases nothing; killed and fenced does
+        // A hung server releases the term only once it is killed and fenced (rules F1, L4).
         return log.iAmPrimary() && standing.mayWrite(view.term())
-                ? new Move.Fence(view.term(), Move.How.AT_ONCE, "the server hangs and was killed")
-                : new Move.Stay("the server hangs");
+                ? new Move.Fence(view.term(), Move.How.AT_ONCE, "PostgreSQL stopped responding and was killed")
+                : new Move.Stay("PostgreSQL is not responding");
     }
 
     private Move whileWritable() {
@@ -152,14 +154,14 @@ public final class Reconciler {
             return asked.get();
         }
         if (view.primary().isEmpty()) {
-            return new Move.Stay("the server is writable and its cluster has no registered primary");
+            return new Move.Stay("the server is writable, but the cluster has no registered primary");
         }
         if (!log.iAmPrimary()) {
             return fences.forOther();
         }
         if (!standing.mayWrite(view.term())) {
             return new Move.Fence(
-                    view.term(), Move.How.AT_ONCE, "the server became writable under a term that was given up");
+                    view.term(), Move.How.AT_ONCE, "the server became writable in a fenced term");
         }
         Optional<Move> overtaken = fences.firstOvertaken();
         if (overtaken.isPresent()) {
@@ -169,7 +171,7 @@ public final class Reconciler {
         if (promote.isPresent() && view.term().isAbove(standing.term())) {
             return new Move.Promote(promote.get());
         }
-        return adopted().or(this::serving).orElse(new Move.Stay("primary under term " + view.term()));
+        return adopted().or(this::serving).orElse(new Move.Stay("primary in term " + view.term()));
     }
 
     private Move whileStandby() {
@@ -184,33 +186,35 @@ public final class Reconciler {
         Optional<Decision.Promote> promote = log.orders().pending(Decision.Promote.class);
         if (log.iAmPrimary()) {
             if (promote.filter(this::isBoundToAnother).isPresent()) {
-                return new Move.Stay("what this node granted to the primary before has not run out yet");
+                return new Move.Stay("waiting for this node's grant to the previous primary to expire");
             }
             return promote.filter(command -> standing.mayPromote(command.term()))
                     .<Move>map(Move.Promote::new)
-                    .orElse(new Move.Stay("fenced under term " + view.term() + ", waiting to be chosen or followed"));
+                    .orElse(new Move.Stay("fenced in term " + view.term() + "; waiting to be promoted or assigned an upstream"));
         }
-        return mayFollow() ? following() : new Move.Stay("no primary to follow: the view is " + phaseName());
+        return mayFollow() ? following() : new Move.Stay("no primary to follow: the cluster is in phase " + phaseName());
     }
 
-    /// F7: who is chosen has promised the term, which takes its grant back (F3). With a state directory that was
-    /// lost since, or is of an earlier day, the promise is forgotten, and the grant may have been given again.
+    /// Whether a grant to another primary may still be active (rule F7). An elected node has normally promised the
+    /// term, so its grant has expired (rule F3). If the state directory was lost or restored since, the promise is
+    /// forgotten and the node may have granted again.
     private boolean isBoundToAnother(Decision.Promote command) {
         boolean first = view.phase() instanceof Phase.Promoting promoting && promoting.former() == null;
         return now.lease().granted() && !first && command.term().isAbove(standing.promised());
     }
 
-    /// Who is turned away can change nothing over SQL, and an order is done by a signal or fails with words.
+    /// Handles a standby that rejects the agent's connections. Nothing can be changed over SQL, so a service action
+    /// either uses a signal or fails with an error.
     private Move turnedAway() {
-        return serving().orElse(new Move.Stay("the standby's server does not let its agent in"));
+        return serving().orElse(new Move.Stay("the standby rejects the agent's connections"));
     }
 
-    /// Each freeze read is answered: one that is repeated says that the answer may be lost.
+    /// Responds to every freeze, because a repeated freeze means that the response may have been lost.
     private Move whileElecting(Decision.Freeze election) {
         long asked = log.orders().asked();
         return standing.mayPromise(election.term()) && now.past().answered() < asked
                 ? new Move.Freeze(election, asked)
-                : new Move.Stay("frozen: the election of term " + election.term() + " is open");
+                : new Move.Stay("frozen for the election of term " + election.term());
     }
 
     private Move following() {
@@ -222,7 +226,7 @@ public final class Reconciler {
                     : new Move.Follow(upstream.get());
         }
         if (upstream.isEmpty()) {
-            return new Move.Stay("nobody to follow");
+            return new Move.Stay("no upstream to follow");
         }
         if (standing.gaveUpBefore(view.term())) {
             return new Move.Rejoin(upstream.get(), cloneAllowed());
@@ -233,19 +237,19 @@ public final class Reconciler {
         if (current.attached()) {
             return adopted().or(this::serving).orElse(new Move.Stay("following " + view.nameOf(upstream.get())));
         }
-        // a node that has adopted the view of the order has streamed since: it came back, and lost its upstream anew
+        // A node that has adopted the command's view has streamed since, so this is a new loss of its upstream.
         boolean asked = log.orders()
                 .pending(Decision.Rejoin.class)
                 .filter(rejoin -> rejoin.basedOn() > standing.view())
                 .isPresent();
         return asked || current.detachedMillis() > DETACHED_TOO_LONG_MILLIS
                 ? new Move.Rejoin(upstream.get(), cloneAllowed())
-                : new Move.Stay("waiting to attach to " + view.nameOf(upstream.get()));
+                : new Move.Stay("waiting to start streaming from " + view.nameOf(upstream.get()));
     }
 
     private Optional<Move> adopted() {
         LeaseClock lease = now.lease().clock();
-        // a lease that went on over a restart (L7) does not know its view yet
+        // A lease that was resumed after a restart (rule L7) has no view yet.
         boolean leadsOlder = lease.leads() && view.version() > lease.reign().view();
         boolean behind = view.term().isAbove(standing.term()) || view.version() != standing.view() || leadsOlder;
         return behind ? Optional.of(new Move.Adopt(view.term(), view.version())) : Optional.empty();

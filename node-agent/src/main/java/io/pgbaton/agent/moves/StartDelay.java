@@ -5,15 +5,15 @@ import io.pgbaton.contracts.decision.Decision;
 import io.pgbaton.contracts.decision.Phase;
 import io.pgbaton.contracts.report.NodeProfile;
 
-/// When a server that gave its term up starts again. As pure as the [Reconciler] that asks it.
+/// Pure rules that delay the restart of a fenced server. Used by the [Reconciler].
 final class StartDelay {
 
-    /// Only then, unless all is settled earlier: recovery would compete with the promotion next door, and with the
-    /// reading of its own log's end (rule F5a).
+    /// The delay, unless the election ends earlier. Recovery would compete with the promotion and with serving this
+    /// node's WAL tail (rule F5a).
     private static final long OTHERS_FIRST_MILLIS = 1_000;
 
-    /// The same after a switchover, which is over in less: this server then starts once, and follows at once. It is
-    /// also the way back, when the standby cannot take over.
+    /// The delay after a switchover, which normally finishes sooner, so that the server starts once and follows
+    /// immediately. It also bounds the rollback if the standby cannot take over.
     private static final long HANDED_OVER_MILLIS = 500;
 
     private final MoveSituation now;
@@ -26,8 +26,8 @@ final class StartDelay {
         this.view = log.view();
     }
 
-    /// The election waits for the electable only; this node is its last resort (rule F5), and the only one when
-    /// nobody else can be chosen.
+    /// Whether to delay the start. The election waits only for electable standbys. This node is its last resort
+    /// (rule F5), so there is no delay if no other node can be elected.
     boolean othersElectFirst() {
         boolean chosen = log.orders()
                 .pending(Decision.Promote.class)

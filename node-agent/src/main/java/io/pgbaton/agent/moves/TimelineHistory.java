@@ -7,14 +7,14 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/// A server's timeline and where each of its ancestors ended: PostgreSQL's history file, with what is asked of it.
+/// The content of a timeline history file: the current timeline and the switch point of each ancestor.
 public record TimelineHistory(Timeline current, Map<Timeline, Lsn> ends) {
 
     public TimelineHistory {
         ends = Map.copyOf(ends);
     }
 
-    /// Reads the file's lines, `parent timeline, switch point, reason`.
+    /// Parses lines of the form `parent timeline, switch point, reason`.
     public static TimelineHistory parse(Timeline current, String content) {
         Map<Timeline, Lsn> ends = new LinkedHashMap<>();
         content.lines()
@@ -30,7 +30,7 @@ public record TimelineHistory(Timeline current, Map<Timeline, Lsn> ends) {
         return timeline.equals(current) || ends.containsKey(timeline);
     }
 
-    /// Where `timeline` begins: where the one before it ended. Empty for the first.
+    /// Returns the LSN at which `timeline` begins, or empty for the first timeline.
     public Optional<Lsn> beginOf(Timeline timeline) {
         return ends.keySet().stream()
                 .filter(earlier -> earlier.compareTo(timeline) < 0)
@@ -38,8 +38,8 @@ public record TimelineHistory(Timeline current, Map<Timeline, Lsn> ends) {
                 .map(ends::get);
     }
 
-    /// What a server on `timeline` whose log ends at `end` has that this one's history does not: empty when it can
-    /// simply follow.
+    /// Returns the divergence of a server whose WAL ends at `end` on `timeline`, or empty if it can follow this
+    /// history.
     public Optional<Divergence> divergence(Timeline timeline, Lsn end) {
         if (timeline.equals(current)) {
             return Optional.empty();
@@ -52,6 +52,7 @@ public record TimelineHistory(Timeline current, Map<Timeline, Lsn> ends) {
         return beyond == 0 ? Optional.empty() : Optional.of(new Divergence(timeline, Optional.of(fork), beyond));
     }
 
-    /// `fork` is where the histories part (empty: this server never was on that timeline); `bytes` lie beyond it.
+    /// `fork` is where the histories diverge, or empty if this history does not contain the timeline. `bytes` is
+    /// the WAL beyond it.
     public record Divergence(Timeline timeline, Optional<Lsn> fork, long bytes) {}
 }

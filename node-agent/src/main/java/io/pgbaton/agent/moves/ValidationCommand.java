@@ -8,8 +8,13 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// `failover_validation_command` with repmgr's placeholders: `%n` this node's id, `%a` its name, `%v` the visible of
-/// the `%u` nodes that share its upstream (both with this one), `%t` all registered nodes, `%%` a percent sign.
+/// Expands repmgr's placeholders in `failover_validation_command`:
+///
+/// - `%n`, `%a`: this node's ID and name
+/// - `%u`, `%v`: the number of nodes that share its upstream, and how many of them are visible (both include this
+///   node)
+/// - `%t`: the number of registered nodes
+/// - `%%`: a percent sign
 public record ValidationCommand(String template, NodeId me, String name) {
 
     private static final Pattern PLACEHOLDER = Pattern.compile("%([navut%])");
@@ -28,7 +33,7 @@ public record ValidationCommand(String template, NodeId me, String name) {
                         }));
     }
 
-    /// The servers that stand in an election together: all but the one that was primary.
+    /// Returns the servers that take part in an election: this node and all others except the old primary.
     public static List<ClusterView.Member> sharing(ClusterView view, NodeId me) {
         return view.members().stream()
                 .filter(member -> member.profile().kind() == NodeProfile.Kind.SERVER)
@@ -36,7 +41,7 @@ public record ValidationCommand(String template, NodeId me, String name) {
                 .toList();
     }
 
-    /// An operator wants this election: the command is not asked.
+    /// Whether an operator requested this election, in which case the command is not run.
     public static boolean isAskedFor(Phase phase) {
         return phase instanceof Phase.Freezing freezing
                 && freezing.switchover() != null

@@ -1,4 +1,4 @@
-/// What happens next to this server: a pure function of what it is, what the agent has bound itself to, and the
+/// Decides what the agent does next, as pure functions of the server's state, the node's durable state and the
 /// decision log.
 @NullMarked
 package io.pgbaton.agent.moves;

@@ -12,19 +12,19 @@ import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Comes to the server as all others do, by `conninfo`: the agent itself may have a shorter way, and then nobody would
-/// tell that the others find no server there, or another one, or one on which they cannot write. On a thread of its
-/// own: a name may take long.
+/// Connects to the server through `conninfo`, as other nodes do. The agent may use a local connection, which would
+/// not reveal that `conninfo` leads to no server, the wrong server or a read-only one. Runs on its own thread,
+/// because name resolution can be slow.
 public final class ConninfoProbe implements Runnable {
 
     private static final Duration DEADLINE = Duration.ofSeconds(5);
-    /// A busy server misses its time now and then.
+    /// A busy server times out occasionally.
     private static final int SLOW = 6;
 
     private static final long EVERY_MILLIS = 10_000;
     private static final long SOON_MILLIS = 3_000;
 
-    /// For all, that is: a role or a database may have it for reasons of its own.
+    /// Checks only the server-wide setting. A role or database may be read-only on purpose.
     private static final String READ_ONLY = """
             SELECT EXISTS (SELECT FROM pg_catalog.pg_settings
                             WHERE name = 'default_transaction_read_only' AND setting = 'on'
@@ -42,12 +42,12 @@ public final class ConninfoProbe implements Runnable {
         this.observer = observer;
     }
 
-    /// Why nobody gets in by `conninfo`, if so.
+    /// Returns why connections through `conninfo` fail, if they do.
     public Optional<StatusProbe.TurnedAway> shut() {
         return Optional.ofNullable(shut);
     }
 
-    /// Whoever comes in begins transactions that cannot write, unless they ask to.
+    /// Whether transactions are read-only by default.
     public boolean isReadOnly() {
         return readOnly;
     }
@@ -60,7 +60,7 @@ public final class ConninfoProbe implements Runnable {
         }
     }
 
-    /// A server that is down, or says that it is full or not ready, has its own troubles; one failure is none yet.
+    /// Ignores single failures, and a server that is down, full or not ready, which is reported elsewhere.
     private void round() {
         if (observer.last().state() != ServerState.RUNNING) {
             opened();

@@ -6,9 +6,12 @@ import io.pgbaton.contracts.report.Role;
 import io.pgbaton.contracts.report.ServerState;
 import org.jspecify.annotations.Nullable;
 
-/// The server as last seen. `role` is what it is, or was before it went down; `status` is null while nothing
-/// answers; `detachedSince` is when its receiver was last seen not streaming, by the monotonic clock, null while it
-/// streams.
+/// The server as last observed.
+///
+/// @param role the current role, or the last role if the server is down
+/// @param status null while the server does not respond
+/// @param detachedSince the monotonic time since which the WAL receiver has not been streaming, or null while it
+///   streams
 public record Observation(
         ServerState state,
         @Nullable Role role,
@@ -16,7 +19,7 @@ public record Observation(
         @Nullable ServerStatus status,
         @Nullable Long detachedSince) {
 
-    /// There is no server, and none is wanted.
+    /// The observation of a witness, which has no server.
     public static final Observation WITNESS = new Observation(ServerState.RUNNING, Role.WITNESS, null, null, null);
 
     static final Observation NOTHING = new Observation(ServerState.NO_DATA, null, null, null, null);
@@ -31,7 +34,7 @@ public record Observation(
                 && status.receiver().streams();
     }
 
-    /// Replay waits for `recovery_min_apply_delay`.
+    /// Whether replay is waiting for `recovery_min_apply_delay`.
     public boolean isDelayed() {
         return status != null && status.receiver().delayed();
     }

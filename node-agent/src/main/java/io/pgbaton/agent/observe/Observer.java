@@ -15,8 +15,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Looks at the server: first at its files and processes, then over SQL. What it saw last is there for everybody,
-/// at no cost.
+/// Observes the server, first through its files and processes and then over SQL, and caches the last observation.
 public final class Observer {
 
     private static final Logger LOG = LoggerFactory.getLogger(Observer.class);
@@ -29,7 +28,7 @@ public final class Observer {
     private volatile boolean rebuilding;
     private volatile @Nullable Copying copying;
     private @Nullable Long silentSince;
-    /// When the first look began that has not been answered yet.
+    /// The start time of the oldest probe that has not received a response.
     private volatile @Nullable Long askedSince;
     private volatile @Nullable WriteProbe writes;
     private volatile StatusProbe.@Nullable TurnedAway refusal;
@@ -45,17 +44,17 @@ public final class Observer {
         return last;
     }
 
-    /// Who tells what becomes of a primary's commits.
+    /// Sets the probe that reports whether a primary can commit.
     public void watch(WriteProbe writes) {
         this.writes = writes;
     }
 
-    /// Why the server did not let the agent in at the last look, if it did not.
+    /// Returns why the server rejected the agent's last connection attempt, if it did.
     public Optional<StatusProbe.TurnedAway> refusal() {
         return Optional.ofNullable(refusal);
     }
 
-    /// How far a clone is; null before anything is known of it.
+    /// Returns the progress of a running clone, or null if it is unknown.
     public @Nullable Copying copying() {
         return copying;
     }
@@ -64,35 +63,36 @@ public final class Observer {
         copying = now;
     }
 
-    /// While the data directory is replaced nobody looks into it.
+    /// Suspends or resumes inspection of the data directory while it is being replaced.
     public void rebuilding(boolean now) {
         rebuilding = now;
         copying = null;
         look();
     }
 
-    /// The whole look, at most as long as the hang timeout.
+    /// Takes a full observation. Blocks for at most the hang timeout.
     public synchronized Observation look() {
         if (askedSince == null) {
             askedSince = System.nanoTime();
         }
         Observation seen = seen();
         last = seen;
-        // one that turns the agent away has answered, and so has one that commits
+        // A rejection or a successful commit also counts as a response.
         if (silentSince == null || refusal != null) {
             askedSince = null;
         }
         return seen;
     }
 
-    /// For how long the server has owed an answer. Until it counts as hung, [#last] says what it was before.
+    /// Returns how long the server has not responded. Until it is considered hung, [#last] reports its previous
+    /// state.
     public Duration unanswered() {
         Long since = askedSince;
         return since == null ? Duration.ZERO : Duration.ofNanos(System.nanoTime() - since);
     }
 
-    /// The first look of an agent whose lease leaves no time for SQL (V2): a server that its files and processes say
-    /// is ready. False for any other, which takes a whole look.
+    /// Takes a first observation from files and processes alone, when the lease leaves no time for SQL (rule V2).
+    /// Returns false if the server is not ready, in which case a full observation is needed.
     public synchronized boolean glance() {
         boolean ready = processes
                 .postmaster()
@@ -104,7 +104,7 @@ public final class Observer {
         return ready;
     }
 
-    /// The quick look after a broken socket: is the postmaster gone? Costs no SQL.
+    /// Checks, without SQL, whether the postmaster has exited. Called after a connection breaks.
     public void lookForDeath() {
         Observation before = last;
         if (before.state() == ServerState.RUNNING || before.state() == ServerState.HUNG) {
@@ -123,14 +123,14 @@ public final class Observer {
             return directory.hasServer() ? down() : withoutData();
         }
         if (processes.isSuspended(postmaster.get().pid())) {
-            return unanswered("its postmaster is stopped by a signal");
+            return unanswered("the postmaster is suspended by a signal");
         }
         Observation asked = asked(postmaster.get());
-        // it may have died while it answered
+        // The postmaster may have exited during the query.
         return processes.postmaster().isEmpty() ? down() : asked;
     }
 
-    /// With a primary that ran here its term has to be given back, too (rule L4): what it was is not forgotten.
+    /// Keeps the primary role when the data directory disappears, so that the term is still released (rule L4).
     private Observation withoutData() {
         silentSince = null;
         refusal = null;
@@ -156,20 +156,20 @@ public final class Observer {
         };
     }
 
-    /// It was not reached, and had not said that it listens: that it answers a ping now is no refusal. One that ran
-    /// before may only have lost that line of its pid file.
+    /// Whether the server began listening between the failed connection and the ping, which is not a rejection. A
+    /// server that was already running may only have lost the status line of its pid file.
     private boolean beginsToListen(DataDirectory.Postmaster before, StatusProbe.TurnedAway away) {
         return !away.said() && before.status().equals("starting") && last.state() != ServerState.RUNNING;
     }
 
-    /// Nobody is let in, or gets an answer. Who is connected may be served all the same: a primary that commits is not
-    /// taken away from them.
+    /// Handles a server that does not respond to new connections. Existing sessions may still work, so a primary
+    /// that commits is not treated as hung.
     private Observation silent(String why) {
         WriteProbe commits = writes;
         Long since = silentSince;
         boolean lasts = since != null && System.nanoTime() - since >= hang.toNanos();
         return lasts && last.role() == Role.PRIMARY && commits != null && commits.hasWrittenWithin(hang)
-                ? served(new StatusProbe.TurnedAway("", "it commits, and no login is answered: " + why, false))
+                ? served(new StatusProbe.TurnedAway("", "commits succeed, but new connections get no response: " + why, false))
                 : unanswered(why);
     }
 
@@ -180,7 +180,7 @@ public final class Observer {
         Long detached = status.receiver().streams() ? null : before == null ? Long.valueOf(System.nanoTime()) : before;
         SystemId known = last.state() == ServerState.RUNNING ? last.systemId() : null;
         SystemId systemId = known == null ? systemId() : known;
-        // a server whose disk does not write is no better than one that does not answer
+        // A server with stalled storage is treated like one that does not respond.
         return isStalled(status.role())
                 ? new Observation(ServerState.HUNG, status.role(), systemId, null, null)
                 : new Observation(ServerState.RUNNING, status.role(), systemId, status, detached);
@@ -196,8 +196,8 @@ public final class Observer {
         return served(away);
     }
 
-    /// Alive, so no reason to fail over; what it is stands on its disk. Where that cannot be read it is what it
-    /// was.
+    /// The server is alive, so there is no reason to fail over. Its role comes from the control file or, if that is
+    /// unreadable, from the last observation.
     private Observation served(StatusProbe.TurnedAway away) {
         refusal = away;
         Role onDisk = roleOnDisk();
@@ -213,7 +213,7 @@ public final class Observer {
         silentSince = since;
         boolean hung = now - since >= hang.toNanos() || last.state() == ServerState.HUNG;
         if (hung && last.state() != ServerState.HUNG) {
-            LOG.error("the server hangs: its postmaster lives and nothing answered for the hang timeout: {}", why);
+            LOG.error("PostgreSQL is hung: the postmaster is running but did not respond within the hang timeout: {}", why);
         }
         ServerState state = hung ? ServerState.HUNG : last.state();
         boolean fresh = state == ServerState.NO_DATA || state == ServerState.STOPPED || state == ServerState.CRASHED;

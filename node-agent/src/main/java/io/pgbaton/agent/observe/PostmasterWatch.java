@@ -8,17 +8,17 @@ import java.sql.SQLException;
 import java.time.Duration;
 import org.postgresql.PGConnection;
 
-/// A thread that blocks on an idle connection. When the postmaster dies its backends end, the socket breaks, and
-/// the agent knows within milliseconds.
+/// Detects the death of the postmaster within milliseconds by blocking on an idle connection, which breaks when the
+/// backends exit.
 public final class PostmasterWatch implements Runnable {
 
     private static final int LISTEN_MILLIS = 30_000;
-    /// The connections of a killed postmaster may break a moment before it is gone itself.
+    /// The connections of a killed postmaster can break just before its process exits.
     private static final Duration DYING = Duration.ofMillis(40);
 
     private static final long RETRY_MILLIS = 10;
     private static final long IDLE_MILLIS = 200;
-    /// Each try is a line in the server's log.
+    /// Longer, because each rejected attempt adds a line to the server log.
     private static final long TURNED_AWAY_MILLIS = 1_000;
 
     private final Postgres postgres;
@@ -42,7 +42,7 @@ public final class PostmasterWatch implements Runnable {
         }
     }
 
-    /// False when there was nothing to watch: the agent is not let in.
+    /// Blocks until the connection breaks. Returns false if it could not be opened.
     private boolean watchUntilBroken() {
         boolean watched = false;
         try (Connection connection = postgres.connect(deadline)) {
@@ -56,7 +56,7 @@ public final class PostmasterWatch implements Runnable {
             if (Pause.until(() -> diedSince(before), DYING, 1)) {
                 changed.run();
             }
-            // else alive: it is shutting down or turned us away, so look again soon
+            // Otherwise the server is shutting down or rejected the connection, so retry soon.
         }
         return watched;
     }

@@ -11,8 +11,8 @@ import java.sql.Statement;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/// Asks the server over a connection of its own that stays open. Every answer has a deadline. Whoever says anything
-/// lives; silent is only who was reached and says nothing.
+/// Queries the server's status over a dedicated, persistent connection, with a timeout. Any response, including an
+/// error, shows that the server is alive.
 public final class StatusProbe implements AutoCloseable {
 
     private static final Duration PING = Duration.ofMillis(500);
@@ -31,9 +31,9 @@ public final class StatusProbe implements AutoCloseable {
 
     record Answered(ServerStatus status) implements Answer {}
 
-    /// It is alive and turned us away: full, still starting, our login is wrong, or nobody at the address we have.
-    /// `said`: in its own words just now; else only its postmaster answered, when it was asked nothing but whether
-    /// it lives.
+    /// The server is alive but the probe failed: it is full or still starting, the credentials are wrong, or the
+    /// configured address is wrong. `fromServer` is true if the server itself returned the error, and false if only
+    /// its postmaster responded to a ping.
     public record TurnedAway(String sqlState, String why, boolean said) implements Answer {
 
         public TurnedAway(String sqlState, String why) {
@@ -56,7 +56,7 @@ public final class StatusProbe implements AutoCloseable {
             return new Answered(open.ask());
         } catch (SQLException e) {
             keepIfAnswered(e);
-            // an administrator, or a setting, ended the session: that is not the server's end
+            // An administrator or a timeout setting terminated the session. The server may still be running.
             return hasEnded(e) ? askAnew() : unanswered(e);
         }
     }
@@ -77,7 +77,7 @@ public final class StatusProbe implements AutoCloseable {
         }
     }
 
-    /// One that lives and was not reached has begun to listen just now, or is reached no better the second time.
+    /// Retries once if the connection failed but a ping succeeds, because the server may just have begun listening.
     private StatusQuery connectedOrListening() throws SQLException {
         try {
             return connected();
@@ -94,23 +94,24 @@ public final class StatusProbe implements AutoCloseable {
         Connection open = connection;
         try {
             if (open != null && outlives(open, e)) {
-                // the error may be that the server has forgotten the prepared statement
+                // The error may mean that the server has dropped the prepared statement.
                 query = new StatusQuery(open, postgres::tooLow);
                 return;
             }
         } catch (SQLException broken) {
-            // it ended meanwhile
+            // The connection has closed in the meantime.
         }
         close();
     }
 
-    /// An error is an answer too, and the session that brought it is kept: what holds up a query may hold up every
-    /// login.
+    /// Whether the session is still usable after an error. It is kept, because whatever blocks a query may also
+    /// block new connections.
     static boolean outlives(Connection session, SQLException e) throws SQLException {
         return SessionFailure.of(e) == SessionFailure.ANSWERED && !hasEnded(e) && !session.isClosed();
     }
 
-    /// A query that is held up is cancelled by the server in time to say so; one that nobody cancels hangs.
+    /// Sets `statement_timeout`, so that a responsive server reports a blocked query before the client times out. A
+    /// query that is not canceled indicates a hung server.
     static void cancelAfter(long millis, Connection session) throws SQLException {
         try (Statement statement = session.createStatement()) {
             statement.execute("SET statement_timeout = " + Math.max(1, millis));
@@ -136,7 +137,7 @@ public final class StatusProbe implements AutoCloseable {
         String why = SessionFailure.words(e);
         return switch (SessionFailure.of(e)) {
             case ANSWERED -> new TurnedAway(SessionFailure.sqlState(e), why);
-            // nothing was reached: does it live where postmaster.pid says?
+            // The connection failed, so ping the address in postmaster.pid.
             case UNREACHED ->
                 switch (postgres.ping(PING)) {
                     case LIVES, ASKS_OTHERS -> new TurnedAway(SessionFailure.sqlState(e), why, false);
@@ -146,7 +147,7 @@ public final class StatusProbe implements AutoCloseable {
                 postgres.ping(PING) == Ping.Answer.ASKS_OTHERS
                         ? new TurnedAway(
                                 SessionFailure.sqlState(e),
-                                "the login waits for whom the server asks (pg_hba.conf): " + why,
+                                "authentication is waiting for an external service (see pg_hba.conf): " + why,
                                 false)
                         : new Silent(why);
         };
@@ -166,7 +167,7 @@ public final class StatusProbe implements AutoCloseable {
             try {
                 open.close();
             } catch (SQLException e) {
-                // it is gone either way
+                // The connection is unusable either way.
             }
         }
     }

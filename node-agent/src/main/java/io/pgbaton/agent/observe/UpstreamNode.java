@@ -6,7 +6,7 @@ import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.id.NodeId;
 import java.util.Optional;
 
-/// Which node a `primary_conninfo` leads to: the member with the same host and port.
+/// Resolves a `primary_conninfo` to the cluster member with the same host and port.
 public final class UpstreamNode {
 
     private UpstreamNode() {}

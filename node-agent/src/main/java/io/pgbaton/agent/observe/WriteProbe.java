@@ -16,16 +16,17 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Commits a few bytes on a primary once a second: a server on stalled storage answers queries from its memory for
-/// ever, and only a write tells. On a thread of its own, since it may block for the whole write timeout.
+/// Commits a few bytes on a primary once per second. A server with stalled storage can answer queries from memory
+/// indefinitely, so only a write detects the stall. Runs on its own thread, because it can block for the whole
+/// write timeout.
 public final class WriteProbe implements Runnable {
 
     private static final Logger LOG = LoggerFactory.getLogger(WriteProbe.class);
     private static final long EVERY_MILLIS = 1_000;
     private static final long LASTS_NANOS = 10_000_000_000L;
 
-    /// A transaction with an id of its own is flushed when it commits; the message itself is for nobody. It ends on
-    /// this disk alone, as every session's does: a missing synchronous standby must not look like a stalled disk.
+    /// A transactional message forces a WAL flush at commit; its content is unused. As in all agent sessions, the
+    /// commit is local, so that a missing synchronous standby does not look like a stalled disk.
     private static final String WRITE = "SELECT pg_catalog.pg_logical_emit_message(true, 'pgbaton', '')";
 
     private static final String CANCELLED = "57014";
@@ -46,15 +47,15 @@ public final class WriteProbe implements Runnable {
         this.deadline = deadline;
     }
 
-    /// The server said no to the write, in its own words.
+    /// An error that the server returned for the write.
     public record Refused(String sqlState, String why) {}
 
-    /// The last write was not done within the deadline, and none has been since.
+    /// Whether a write timed out and none has succeeded since.
     public boolean isStalled() {
         return stalled;
     }
 
-    /// The last write was done so lately, give or take the pause between two.
+    /// Whether a write succeeded within `period` plus one probe interval.
     boolean hasWrittenWithin(Duration lately) {
         Long at = writtenAt;
         return at != null
@@ -65,7 +66,7 @@ public final class WriteProbe implements Runnable {
         return Optional.ofNullable(refused);
     }
 
-    /// Commits have waited for some time for more standbys than are there.
+    /// Returns the shortfall if commits have been waiting for missing synchronous standbys for some time.
     public Optional<Readiness.Unconfirmed> unconfirmed() {
         boolean lasts = System.nanoTime() - unconfirmedSince >= LASTS_NANOS;
         return lasts ? Optional.ofNullable(unconfirmed) : Optional.empty();
@@ -97,7 +98,7 @@ public final class WriteProbe implements Runnable {
         Connection open = connection;
         try {
             if (open == null) {
-                // a login that takes long is no write that does
+                // A slow connection attempt does not count as a slow write.
                 open = postgres.connect(deadline);
                 connection = open;
                 StatusProbe.cancelAfter(EVERY_MILLIS, open);
@@ -111,17 +112,17 @@ public final class WriteProbe implements Runnable {
             heedQuorum(quorumLacking(open));
         } catch (SQLException e) {
             closeUnlessAnswered(e);
-            // a socket that breaks is the observer's business, and a full server has said so to it already
+            // The observer handles broken connections and a server without free connection slots.
             boolean timedOut = open != null && SessionFailure.of(e) == SessionFailure.TIMED_OUT;
             if (timedOut && !stalled) {
                 stalled = true;
-                LOG.error("a commit was not written within the write timeout of {} ms", deadline.toMillis());
+                LOG.error("A test commit did not complete within the write timeout of {} ms", deadline.toMillis());
             }
             refused = isRefusal(e) ? refusal(e) : null;
         }
     }
 
-    /// What holds this question up holds up no write: then the last answer stands.
+    /// Keeps the previous result if the query is canceled, because whatever blocks it does not block writes.
     private Readiness.@Nullable Unconfirmed quorumLacking(Connection open) throws SQLException {
         try {
             return SynchronousCommitState.unconfirmed(open).orElse(null);
@@ -133,7 +134,7 @@ public final class WriteProbe implements Runnable {
         }
     }
 
-    /// One that attaches again, or leaves the set, within moments is nothing to tell.
+    /// Tracks the duration of a shortfall. A standby that quickly reconnects or leaves the set is not reported.
     private void heedQuorum(Readiness.@Nullable Unconfirmed found) {
         if (found == null || unconfirmed == null) {
             unconfirmedSince = System.nanoTime();
@@ -141,7 +142,7 @@ public final class WriteProbe implements Runnable {
         unconfirmed = found;
     }
 
-    /// Read-only (25006), no space or other resources (53), an error of the system (58).
+    /// Matches a read-only transaction (25006), a full disk (53100) and system errors (class 58).
     private static boolean isRefusal(SQLException e) {
         String state = String.valueOf(e.getSQLState());
         return state.equals("25006") || state.equals("53100") || state.startsWith("58");
@@ -160,7 +161,7 @@ public final class WriteProbe implements Runnable {
                 return;
             }
         } catch (SQLException broken) {
-            // it ended meanwhile
+            // The connection has closed in the meantime.
         }
         close();
     }
@@ -172,7 +173,7 @@ public final class WriteProbe implements Runnable {
             try {
                 open.close();
             } catch (SQLException e) {
-                // it is gone either way
+                // The connection is unusable either way.
             }
         }
     }

@@ -1,4 +1,4 @@
-/// Looks at the server: a watched connection that breaks with the postmaster, and bounded probes.
+/// Monitors the local server with probes that have timeouts, and detects problems that need an operator.
 @NullMarked
 package io.pgbaton.agent.observe;
 

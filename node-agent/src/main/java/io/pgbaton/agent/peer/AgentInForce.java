@@ -9,11 +9,11 @@ import io.pgbaton.contracts.report.NodeDescribed;
 import java.io.IOException;
 import java.time.Duration;
 
-/// Whether this agent speaks for its node (rule D2), and, while another one does, whether it could take over.
+/// Tracks whether this agent is the one registered for its node (rule D2) and, if not, whether it may take over.
 ///
-/// A primary asks for grants at the addresses that its view names (rule L2). So it could only when it has been
-/// reached at its own `advertised_peer_url` for longer than a grant lasts: then nobody else grants anything
-/// there, and whatever was granted there before has run out.
+/// A primary requests grants at the addresses in its view (rule L2). This agent may therefore take over only after
+/// it has been reachable at its `advertised_peer_url` for longer than a grant lasts. By then no other agent grants
+/// at that address, and all earlier grants have expired.
 public final class AgentInForce implements Runnable {
 
     private static final Duration LOOK_AGAIN = Duration.ofMillis(500);
@@ -29,7 +29,7 @@ public final class AgentInForce implements Runnable {
     private long reachedSince;
     private volatile boolean proven;
 
-    /// `changed` is run when it could take over from now on, or no longer.
+    /// `onChange` runs whenever this agent gains or loses the right to take over.
     public AgentInForce(PeerHttp http, DecisionLogState book, LeaseState leases, String boot, Runnable changed) {
         this.http = http;
         this.book = book;
@@ -39,7 +39,7 @@ public final class AgentInForce implements Runnable {
         this.longEnough = Duration.ofMillis(leases.rules().grantLasts());
     }
 
-    /// As far as the decision log was read; before that, by the view that this node led by.
+    /// Whether the view registers this agent. Uses the stored view until one has been read from the decision log.
     public boolean isInForce() {
         ClusterView read = book.log().view();
         ClusterView view = read.version() > 0 ? read : leases.facts().view().orElse(read);

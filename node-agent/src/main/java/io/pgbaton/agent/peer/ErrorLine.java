@@ -1,6 +1,6 @@
 package io.pgbaton.agent.peer;
 
-/// What went wrong, as the one line that fits into a list.
+/// Shortens an exception to a single line.
 final class ErrorLine {
 
     private static final int LONGEST = 300;

@@ -22,17 +22,17 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Asks the followers for grants all the time (rule L2), each of them once in a heartbeat interval. A request that a
-/// lossy network holds up does not hold up the next one, which goes by another connection; and it is not given up while
-/// its grant would still count. Its threads are its own: Kafka can stall none of them.
+/// Requests a grant from each follower once per heartbeat interval (rule L2). A delayed request does not block the
+/// next, which uses another connection, and it is not abandoned while its grant could still be useful. The client
+/// has its own threads, so Kafka cannot stall it.
 public final class GrantClient implements Runnable {
 
     private static final Logger LOG = LoggerFactory.getLogger(GrantClient.class);
 
-    /// The JDK's client lets go of a connection that was not used for five seconds.
+    /// The JDK's HTTP client closes a connection that has been idle for five seconds.
     private static final long GREET_EVERY_NANOS = Duration.ofSeconds(3).toNanos();
 
-    /// Requests on their way to one follower.
+    /// The limit per follower.
     private static final int MOST_IN_FLIGHT = 5;
 
     private static final String GREETING = "/liveness";
@@ -47,7 +47,7 @@ public final class GrantClient implements Runnable {
     private final Map<NodeId, Integer> inFlight = new ConcurrentHashMap<>();
     private final Map<NodeId, String> said = new ConcurrentHashMap<>();
 
-    /// `boot` says which run of the agent asks.
+    /// `boot` identifies this agent process.
     public GrantClient(AgentConfig config, PeerHttp http, LeaseState leases, DecisionLogState decisions, String boot) {
         this.config = config;
         this.http = http;
@@ -80,9 +80,8 @@ public final class GrantClient implements Runnable {
         }
     }
 
-    /// A standby may have to ask at once: the old primary for the end of its log (rule F5a), the others for
-    /// grants. A handshake with certificates would cost each a tenth of a second just then, so the connections
-    /// are there before.
+    /// Keeps TLS connections to the other agents open. After a promotion, a standby immediately needs the old
+    /// primary's WAL tail (rule F5a) and grants, and each handshake would add about 100 ms.
     private void greetOthers() {
         if (config.local().credentials().isEmpty()) {
             return;
@@ -101,12 +100,12 @@ public final class GrantClient implements Runnable {
         try {
             http.ask(page, deadline);
         } catch (IOException | RuntimeException e) {
-            LOG.debug("no connection to the agent of node {} is ready: {}", page.node(), e.toString());
+            LOG.debug("Failed to open a connection to the agent of node {}: {}", page.node(), e.toString());
         }
     }
 
-    /// Asks the own agent, which knows no such page: the first request costs a new primary a fifth of a second of its
-    /// lease.
+    /// Warms up the client with a request for an unknown path on this agent. A cold first request would cost a new
+    /// primary about 200 ms of its lease.
     public void rehearse() {
         GrantMessage.Asked asked = new GrantMessage.Asked(
                 config.node().cluster(), Term.NONE, 0, config.node().id(), "rehearsal", boot, 0, null);
@@ -119,14 +118,14 @@ public final class GrantClient implements Runnable {
         try {
             http.post(http.here("/rehearsal"), deadline, body, Optional.empty());
         } catch (IOException | IllegalArgumentException e) {
-            // only slower then
+            // A failed warm-up only makes the first request slower.
         }
     }
 
-    /// Whatever happens to a request: one that never landed would keep its place for ever.
+    /// Sends a request on a virtual thread and always releases its in-flight slot.
     private void begin(NodeId node, LeaseClock.Reign reign) {
         Thread.ofVirtual().name("grant").start(() -> {
-            String problem = "the request broke off";
+            String problem = "the request was aborted";
             try {
                 problem = ask(node, reign);
             } catch (IOException e) {
@@ -139,11 +138,11 @@ public final class GrantClient implements Runnable {
         });
     }
 
-    /// Answers why it is not granted, or nothing.
+    /// Returns why the grant was not given, or an empty string on success.
     private String ask(NodeId node, LeaseClock.Reign reign) throws IOException {
         Optional<PeerHttp.Page> page = pageOf(node);
         if (page.isEmpty()) {
-            return "the view has no usable address of its agent";
+            return "the view has no valid address for its agent";
         }
         GrantMessage.Asked asked = new GrantMessage.Asked(
                 config.node().cluster(),
@@ -158,14 +157,14 @@ public final class GrantClient implements Runnable {
         ClusterSecret secret = config.local().secret();
         Optional<String> signature =
                 secret.isSet() ? Optional.of(secret.sign(GrantMessage.PATH, body)) : Optional.empty();
-        // L2: from before the sending
+        // Take the time before sending (rule L2).
         LeaseClock.GrantAsked sent = new LeaseClock.GrantAsked(node, reign.term(), leases.sendTime());
         return taken(sent, body, http.post(page.get(), deadline, body, signature));
     }
 
     private String taken(LeaseClock.GrantAsked sent, String body, PeerHttp.Answer answer) {
         if (answer.status() != 200) {
-            return "it answered " + answer.status() + ": " + answer.body();
+            return "HTTP status " + answer.status() + ": " + answer.body();
         }
         ClusterSecret secret = config.local().secret();
         boolean genuine = !secret.isSet()
@@ -173,14 +172,14 @@ public final class GrantClient implements Runnable {
                         .filter(signature -> secret.verifies(signature, GrantMessage.PATH, body, answer.body()))
                         .isPresent();
         if (!genuine) {
-            return "its answer is not signed with this cluster's cluster_secret";
+            return "the response is not signed with this cluster's cluster_secret";
         }
         if (!(answer.as(GrantMessage.Answered.class)
                 instanceof JsonCodec.Known<GrantMessage.Answered>(GrantMessage.Answered said))) {
-            return "its answer cannot be read";
+            return "the response is malformed";
         }
         if (!said.granted()) {
-            return "refused: " + said.why() + " (promised " + said.promised() + ")";
+            return "refused: " + said.why() + " (promised term " + said.promised() + ")";
         }
         leases.change((lease, now) -> lease.granted(sent, Boolean.TRUE.equals(said.vote()), now));
         return "";
@@ -199,14 +198,14 @@ public final class GrantClient implements Runnable {
         inFlight.merge(node, -1, Integer::sum);
     }
 
-    /// Says a refusal once, and once that it is over.
+    /// Logs the first failure and the recovery.
     private void answered(NodeId node, String problem) {
         landed(node);
         String before = problem.isEmpty() ? said.remove(node) : said.put(node, problem);
         if (problem.isEmpty() && before != null) {
-            LOG.info("node {} grants the lease again", node);
+            LOG.info("Node {} is granting the lease again", node);
         } else if (!problem.isEmpty() && before == null) {
-            LOG.warn("node {} does not grant the lease: {}", node, problem);
+            LOG.warn("Failed to obtain a lease grant from node {}: {}", node, problem);
         }
     }
 }

@@ -7,8 +7,7 @@ import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.report.PrimaryPosition;
 import org.jspecify.annotations.Nullable;
 
-/// What two agents say to each other over the peer route of a lease (rule L2): JSON, signed with the cluster's
-/// secret.
+/// The JSON messages of the lease's peer route (rule L2), signed with the cluster secret.
 public final class GrantMessage {
 
     public static final String PATH = "/api/v1/lease/grant";
@@ -16,10 +15,14 @@ public final class GrantMessage {
 
     private GrantMessage() {}
 
-    /// `nonce` is new with each request, and the answer's signature covers it: an old answer cannot be replayed.
-    /// The request's signature covers path and body. `boot` is the run of the agent that asks ([Boot#written]),
-    /// `number` grows with each of its requests: so a follower knows one that it has heard before
-    /// ([GrantRequests]). An older agent sends neither. `position` is the end of the primary's WAL (rule F5b).
+    /// A grant request. Its signature covers the path and the body.
+    ///
+    /// @param nonce unique per request and covered by the response's signature, so that responses cannot be
+    ///   replayed
+    /// @param boot identifies the requesting agent process ([Boot#written]); omitted by older agents
+    /// @param number increases with each request, so that a follower can detect replays ([GrantRequests]); omitted
+    ///   by older agents
+    /// @param position the end of the primary's WAL (rule F5b)
     public record Asked(
             ClusterId cluster,
             Term term,
@@ -30,8 +33,10 @@ public final class GrantMessage {
             long number,
             @Nullable PrimaryPosition position) {}
 
-    /// `promised` is the follower's highest promise; the answer's signature covers path, request body and answer
-    /// body. `vote` is true when the grant also counts towards a majority (rule L8); an older agent omits it.
+    /// A grant response. Its signature covers the path, the request body and the response body.
+    ///
+    /// @param promised the follower's highest promised term
+    /// @param vote whether the grant also counts toward a majority (rule L8); omitted by older agents
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record Answered(
             boolean granted,

@@ -6,19 +6,19 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/// Which requests for a grant were heard before (rule L2): who records a signed one and sends it again would have a
-/// dead primary's standbys promise nothing. Kept in memory: after a restart of this agent one old request may count
-/// once more, for one lease, until the next one of a newer run comes.
+/// Detects replayed grant requests (rule L2). Replaying a signed request could otherwise keep the standbys of a
+/// dead primary from promising. The state is in memory, so after a restart one old request can be accepted again,
+/// for one lease length, until a request from a newer agent process arrives.
 public final class GrantRequests {
 
-    /// Over a lossy network they come in another order, but only a few are on their way at a time.
+    /// Requests can arrive out of order, but only a few are in flight at a time.
     private static final int WINDOW = Long.SIZE;
 
     private final Map<Run, Heard> heard = new HashMap<>();
 
     private record Run(NodeId from, String installation) {}
 
-    /// `seen` has a bit for each of the last numbers up to `highest`.
+    /// A sliding window. `seen` has one bit for each recent sequence number up to `highest`.
     private record Heard(long start, long highest, long seen) {
 
         static Heard first(long start, long number) {
@@ -39,7 +39,7 @@ public final class GrantRequests {
         }
     }
 
-    /// Whether this one counts; from then on it was heard.
+    /// Records the request and returns false if it is a replay.
     public synchronized boolean isNew(GrantMessage.Asked asked) {
         Optional<Boot> boot = Optional.ofNullable(asked.boot()).flatMap(Boot::of);
         if (boot.isEmpty()) {

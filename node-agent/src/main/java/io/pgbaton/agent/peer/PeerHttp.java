@@ -22,12 +22,12 @@ import java.util.Optional;
 import java.util.Set;
 import javax.net.ssl.HttpsURLConnection;
 
-/// Asks other agents, by TLS where they speak it: then whoever answers is the node that is meant. It waits in
-/// the thread that asks: a virtual one costs little, and no other client of the JDK's less memory.
+/// HTTP client for other agents. With TLS, it verifies that the peer is the intended node. Calls block, which is
+/// cheap on virtual threads; `HttpURLConnection` needs the least memory of the JDK's clients.
 public final class PeerHttp {
 
     private static final Duration TO_CONNECT = Duration.ofSeconds(2);
-    /// A view of a hundred nodes is a tenth of this.
+    /// About ten times the size of a view with 100 nodes.
     private static final int MOST_BYTES = 1_000_000;
 
     private static final Set<String> SCHEMES = Set.of("http", "https");
@@ -40,7 +40,7 @@ public final class PeerHttp {
         this.tls = tls;
     }
 
-    /// One page of one node's agent.
+    /// A URL on one node's agent.
     public record Page(NodeId node, URI uri) {}
 
     public record Answer(int status, String body, Optional<String> signature) {
@@ -54,19 +54,19 @@ public final class PeerHttp {
         return config.node();
     }
 
-    /// Where others reach this agent.
+    /// Returns an endpoint at this agent's advertised address.
     Page own(String path) {
         return new Page(config.node().id(), URI.create(config.bus().advertisedPeerUrl() + path));
     }
 
-    /// The same agent, without the way that others take.
+    /// Returns an endpoint at this agent's listen address.
     public Page here(String path) {
         String scheme = tls.isPresent() ? "https" : "http";
         return new Page(
                 config.node().id(), URI.create(scheme + "://" + config.local().peers() + path));
     }
 
-    /// Addresses are others' words: empty for one that cannot be used.
+    /// Returns an endpoint on a member's agent, or empty if the member advertises an invalid address.
     static Optional<Page> page(ClusterView.Member member, String path) {
         try {
             return Optional.of(URI.create(member.profile().address().forPeers() + path))
@@ -77,7 +77,7 @@ public final class PeerHttp {
         }
     }
 
-    /// After the way there was tried: a connection that was kept says nothing of it.
+    /// Sends a GET after testing a new TCP connection, because a pooled connection does not prove reachability.
     Answer get(Page page, Duration toAnswer) throws IOException {
         HttpURLConnection http = open(page, TO_CONNECT, toAnswer);
         URL url = http.getURL();
@@ -93,12 +93,12 @@ public final class PeerHttp {
         }
     }
 
-    /// Over a kept one where one is free: a handshake each time would be too dear.
+    /// Sends a GET on a pooled connection if one is free, to avoid a handshake per request.
     Answer ask(Page page, Duration patience) throws IOException {
         return answer(open(page, patience, patience));
     }
 
-    /// As [#ask]. It is sent once, whatever becomes of it.
+    /// Sends a POST like [#ask], without retries.
     Answer post(Page page, Duration patience, String body, Optional<String> signature) throws IOException {
         byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
         HttpURLConnection http = open(page, patience, patience);
@@ -113,19 +113,19 @@ public final class PeerHttp {
         return answer(http);
     }
 
-    /// Nothing is sent yet. With credentials nobody is asked in plain text, unless `cluster_secret` proves his
-    /// answers: a forged grant would have a primary go on without its standby's consent.
+    /// Prepares a connection without sending anything. If credentials are configured, plain HTTP is allowed only
+    /// with `cluster_secret`, because a forged grant would let a primary continue without its standby's consent.
     public HttpURLConnection open(Page page, Duration toConnect, Duration toAnswer) throws IOException {
         HttpURLConnection http = (HttpURLConnection) page.uri().toURL().openConnection();
         if (http instanceof HttpsURLConnection secured) {
             secured.setSSLSocketFactory(
-                    tls.orElseThrow(() -> new IOException("it speaks TLS, and this agent has no credentials for it"))
+                    tls.orElseThrow(() -> new IOException("the peer uses TLS, but this agent has no credentials"))
                             .wayTo(page.node()));
-            // the handshake has proven the node, wherever it is
+            // The handshake verifies the node identity, so the host name is irrelevant.
             secured.setHostnameVerifier((_, _) -> true);
         } else if (tls.isPresent() && !config.local().secret().isSet()) {
             throw new IOException(
-                    "it speaks no TLS, so nothing proves who it is: it needs credentials as this node has");
+                    "the peer does not use TLS and cannot be authenticated; configure credentials on that node");
         }
         http.setConnectTimeout(Math.toIntExact(toConnect.toMillis()));
         http.setReadTimeout(Math.toIntExact(toAnswer.toMillis()));
@@ -147,7 +147,7 @@ public final class PeerHttp {
 
     static String why(IOException e) {
         return switch (e) {
-            case SocketTimeoutException _ -> "no answer in time";
+            case SocketTimeoutException _ -> "timed out";
             case UnknownHostException _ -> "unknown host";
             case ConnectException _ -> "connection refused";
             default -> ErrorLine.of(e);

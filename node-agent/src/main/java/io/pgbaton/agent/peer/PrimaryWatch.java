@@ -9,8 +9,8 @@ import java.io.IOException;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/// A witness's look at the agent of the view's primary, several times a lease. The result is informational: the
-/// witness votes by grants and promises.
+/// On a witness, probes the primary's agent several times per lease. The result is informational: the witness votes
+/// through grants and promises.
 public final class PrimaryWatch implements Runnable {
 
     private final DecisionLogState decisions;
@@ -26,7 +26,7 @@ public final class PrimaryWatch implements Runnable {
         this.http = http;
     }
 
-    /// Null while the log names no primary.
+    /// Returns the last contact with the primary, or null if the view has no primary.
     public Heartbeat.@Nullable Sight sight() {
         NodeId primary = decisions.log().view().primary().orElse(null);
         Answered answered = last;
@@ -60,7 +60,6 @@ public final class PrimaryWatch implements Runnable {
         try {
             return http.ask(page, deadline).status() == 200;
         } catch (IOException e) {
-            // what does not answer is not seen
             return false;
         }
     }

@@ -14,7 +14,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Optional;
 
-/// Tries the way to one member's server, and to its agent.
+/// Tests connectivity to one member's server and agent.
 final class ReachProbe {
 
     private static final Duration PATIENCE = Duration.ofSeconds(2);
@@ -30,13 +30,14 @@ final class ReachProbe {
         this.http = http;
     }
 
-    /// A whole login, with this agent's credentials: a port that answers is not yet a server that lets us in.
+    /// Logs in with this agent's credentials, because an open port does not prove that the server accepts the
+    /// connection.
     Reach.Way toServer(ClusterView.Member member) {
         Optional<Conninfo> server = member.node().equals(me.id())
                 ? Optional.of(me.conninfo())
                 : MemberAddress.of(member).map(me::at);
         if (server.isEmpty()) {
-            return Reach.Way.blocked("its conninfo names no host and port");
+            return Reach.Way.blocked("its conninfo has no host and port");
         }
         try (Connection _ = sessions.open(server.get(), PATIENCE)) {
             return Reach.Way.OPEN;
@@ -49,7 +50,7 @@ final class ReachProbe {
         Optional<PeerHttp.Page> page = PeerHttp.page(member, NODE_PAGE);
         if (page.isEmpty()) {
             return Reach.Way.blocked(
-                    "its advertised_peer_url \"" + member.profile().address().forPeers() + "\" is no address");
+                    "its advertised_peer_url \"" + member.profile().address().forPeers() + "\" is not a valid URL");
         }
         String base = member.profile().address().forPeers();
         try {
@@ -61,10 +62,10 @@ final class ReachProbe {
 
     private record Page(NodeDescribed described) {}
 
-    /// Somebody else's page at that address is not the agent.
+    /// Checks that the response comes from the intended agent.
     private Reach.Way judged(ClusterView.Member member, String base, PeerHttp.Answer answer) {
         if (answer.status() != 200) {
-            return Reach.Way.blocked(base + " answered with HTTP status " + answer.status());
+            return Reach.Way.blocked(base + " returned HTTP status " + answer.status());
         }
         if (!(answer.as(Page.class) instanceof JsonCodec.Known<Page>(Page(NodeDescribed found)))) {
             return Reach.Way.blocked(base + " is not a pgbaton agent");

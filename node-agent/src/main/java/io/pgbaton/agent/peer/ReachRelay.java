@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeoutException;
 
-/// Hands on what another agent says, for who cannot reach it. One hop: it is asked for its own look only.
+/// Relays another agent's connectivity report to a caller that cannot reach that agent. Relays only one hop.
 final class ReachRelay {
 
     private static final String PATH = "/api/v1/reach";
@@ -34,33 +34,33 @@ final class ReachRelay {
             return asked.computeIfAbsent(member.node(), _ -> new SharedResult<>(Reachability.FRESH))
                     .within(PATIENCE, () -> get(member));
         } catch (TimeoutException e) {
-            return notRelayed(member, "no answer within " + PATIENCE.toSeconds() + " s");
+            return notRelayed(member, "no response within " + PATIENCE.toSeconds() + " s");
         }
     }
 
     private Reachability.Answer get(ClusterView.Member member) {
         Optional<PeerHttp.Page> page = PeerHttp.page(member, PATH);
         if (page.isEmpty()) {
-            return notRelayed(member, "its advertised_peer_url is no address");
+            return notRelayed(member, "its advertised_peer_url is not a valid URL");
         }
         try {
             PeerHttp.Answer answer = http.get(page.get(), TO_ANSWER);
             if (answer.status() != 200) {
                 return notRelayed(member, "HTTP status " + answer.status());
             }
-            // read and written anew: what is handed on is a record of ours and nothing else
+            // Parse and serialize the response again, so that only a valid record is relayed.
             return answer.as(Reach.class) instanceof JsonCodec.Known<Reach>(Reach reach)
                             && reach.cluster().equals(cluster)
                             && reach.from().equals(member.node())
                     ? new Reachability.Looked(reach)
-                    : notRelayed(member, "what it answered is not that node's look");
+                    : notRelayed(member, "the response is not that node's connectivity report");
         } catch (IOException e) {
             return notRelayed(member, PeerHttp.why(e));
         }
     }
 
     private static Reachability.Answer notRelayed(ClusterView.Member member, String why) {
-        return new Reachability.NotRelayed("the agent of node " + member.node() + " at "
-                + member.profile().address().forPeers() + " does not say what it reaches: " + why);
+        return new Reachability.NotRelayed("failed to get connectivity from the agent of node " + member.node() + " at "
+                + member.profile().address().forPeers() + ": " + why);
     }
 }

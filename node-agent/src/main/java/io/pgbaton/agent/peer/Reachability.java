@@ -16,13 +16,13 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
-/// Whether this host reaches the members of its cluster, tried when somebody asks: all at once, none for longer than
-/// three seconds, and one look for all who ask within two.
+/// Tests on request whether this host can reach the members of its cluster. Probes run in parallel with a timeout
+/// of three seconds, and the result is cached for two seconds.
 public final class Reachability {
 
     static final Duration FRESH = Duration.ofSeconds(2);
     static final Duration WHOLE = Duration.ofSeconds(3);
-    /// A look waits for its slowest attempt, and then some.
+    /// The timeout of the slowest probe plus a margin.
     private static final Duration FOR_A_LOOK = WHOLE.plusSeconds(1);
 
     private final AgentConfig.Node me;
@@ -33,7 +33,7 @@ public final class Reachability {
     private final SharedResult<Reach> looks = new SharedResult<>(FRESH);
     private final Map<Line, SharedResult<Reach.Way>> lines = new ConcurrentHashMap<>();
 
-    /// From here to one member's server or agent.
+    /// The connection from this host to one member's server or agent.
     private record Line(NodeId node, boolean server) {}
 
     public Reachability(AgentConfig config, PeerHttp http, DecisionLogState decisions, LeaseState leases) {
@@ -44,41 +44,41 @@ public final class Reachability {
         this.relay = new ReachRelay(http);
     }
 
-    /// What came of being asked. Each `why` is a line for a person.
+    /// The result of a request. Each `message` is one line for operators.
     public sealed interface Answer {}
 
     public record Looked(Reach reach) implements Answer {}
 
-    /// This agent has not read of its cluster yet.
+    /// This agent has no view of its cluster yet, or is too busy.
     public record NotYet(String why) implements Answer {}
 
     public record NoSuchNode(String why) implements Answer {}
 
-    /// Another agent was asked and did not answer.
+    /// The request to another agent failed.
     public record NotRelayed(String why) implements Answer {}
 
     public Answer fromHere() {
         ClusterView view = view();
         if (view.version() == 0) {
-            return new NotYet("the agent of node " + me.id() + " has read no view of cluster " + me.cluster()
-                    + " yet: ask again in a moment");
+            return new NotYet("the agent of node " + me.id() + " has no view of cluster " + me.cluster()
+                    + " yet; try again shortly");
         }
         try {
             return new Looked(looks.within(FOR_A_LOOK, () -> look(view)));
         } catch (TimeoutException e) {
-            return new NotYet("the agent of node " + me.id() + " is too busy to look: ask again in a moment");
+            return new NotYet("the agent of node " + me.id() + " is too busy to test connectivity; try again shortly");
         }
     }
 
-    /// What the agent of another node says; only members are asked, at the address that the view has of them.
+    /// Returns the report of another node's agent. Only members are queried, at their address in the view.
     public Answer from(NodeId node) {
         if (node.equals(me.id())) {
             return fromHere();
         }
         return view().member(node)
                 .map(relay::ask)
-                .orElseGet(() -> new NoSuchNode("cluster " + me.cluster() + " has no node " + node
-                        + " that the agent of node " + me.id() + " knows"));
+                .orElseGet(() -> new NoSuchNode("node " + node + " is not a member of cluster " + me.cluster()
+                 + " according to the agent of node " + me.id()));
     }
 
     private ClusterView view() {
@@ -88,7 +88,7 @@ public final class Reachability {
 
     private Reach look(ClusterView view) {
         long deadline = System.nanoTime() + WHOLE.toNanos();
-        // all of them before the first is waited for
+        // Start all probes before waiting for the first.
         List<Begun> begun = view.members().stream().map(this::begin).toList();
         List<Reach.Target> targets =
                 begun.stream().map(one -> one.target(deadline)).toList();
@@ -105,7 +105,7 @@ public final class Reachability {
                 line(node, false).begun(() -> probe.toAgent(member)));
     }
 
-    /// An attempt that hangs is not joined by another one: it is this look's, too.
+    /// Shares a probe that is still running instead of starting another.
     private SharedResult<Reach.Way> line(NodeId node, boolean server) {
         return lines.computeIfAbsent(new Line(node, server), _ -> new SharedResult<>(Duration.ZERO));
     }
@@ -120,9 +120,9 @@ public final class Reachability {
             try {
                 return SharedResult.awaited(attempt, Duration.ofNanos(Math.max(0, deadline - System.nanoTime())));
             } catch (TimeoutException e) {
-                return Reach.Way.blocked("no answer within " + WHOLE.toSeconds() + " s");
+                return Reach.Way.blocked("no response within " + WHOLE.toSeconds() + " s");
             } catch (IllegalStateException e) {
-                // whatever went wrong on one line, the others are told
+                // A failure of one probe must not hide the results of the others.
                 return Reach.Way.blocked(ErrorLine.of(e));
             }
         }

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/// Which agents of this cluster answer here and now.
+/// Counts the agents of this cluster that currently respond.
 public final class VisibleNodes {
 
     private static final Duration PATIENCE = Duration.ofMillis(500);
@@ -20,7 +20,7 @@ public final class VisibleNodes {
         this.http = http;
     }
 
-    /// Of those that share `me`'s upstream, with `me`.
+    /// Counts the responding nodes that share this node's upstream, including this node.
     public int visible(ClusterView view, NodeId me) {
         List<CompletableFuture<Integer>> asked = ValidationCommand.sharing(view, me).stream()
                 .filter(member -> !member.node().equals(me))

@@ -7,16 +7,16 @@ import java.security.NoSuchAlgorithmException;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// How one agent asks another for the end of its log (rule F5a), and how each signs with `cluster_secret`, as
-/// with a grant ([GrantMessage]). The answer's signature covers the request, which has a nonce, and the SHA-256
-/// of the body: an old answer fits no other request.
+/// The request for another agent's WAL tail (rule F5a), signed with `cluster_secret` like a [GrantMessage]. The
+/// response's signature covers the request, which includes a nonce, and the SHA-256 of the body, so a response
+/// cannot be replayed.
 public final class WalTailRequest {
 
     public static final String PATH = "/wal";
 
     private WalTailRequest() {}
 
-    /// What stands behind the `?`.
+    /// Builds the query string.
     public static String query(FreezeAnswer.Position own) {
         return "from=" + own.furthest() + "&timeline=" + own.timeline() + "&nonce=" + UUID.randomUUID();
     }
@@ -25,7 +25,7 @@ public final class WalTailRequest {
         return secret.sign(PATH, query);
     }
 
-    /// `digest` is that of the body, in hexadecimal.
+    /// Signs a response. `digest` is the hexadecimal SHA-256 of the body.
     public static String signAnswer(ClusterSecret secret, String query, String digest) {
         return secret.sign(PATH, query, digest);
     }
@@ -38,7 +38,7 @@ public final class WalTailRequest {
         try {
             return MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("SHA-256 is part of every Java", e);
+            throw new IllegalStateException("SHA-256 is not available", e);
         }
     }
 }

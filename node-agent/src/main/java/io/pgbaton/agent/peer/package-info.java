@@ -1,5 +1,4 @@
-/// Asks the other agents of the cluster: for grants of the lease, for what they see, and whether they can be
-/// reached.
+/// Requests to the other agents of the cluster: lease grants, WAL tails and connectivity checks.
 @NullMarked
 package io.pgbaton.agent.peer;
 

@@ -7,24 +7,27 @@ import io.pgbaton.contracts.id.RequestId;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// What the PgBouncer beside this agent is to do, from the view alone: hold its clients while a switchover has the
-/// primary stop and another one open, and otherwise let them through to the primary.
+/// Decides from the view what the local PgBouncer should do: pause clients during a switchover, and otherwise route
+/// them to the primary.
 public sealed interface PoolerPlan {
 
-    /// Longer than any switchover that goes well; clients would rather have an error than wait on.
+    /// Longer than any successful switchover. Beyond this, an error is better for clients than more waiting.
     long LONGEST_HOLD_MILLIS = 30_000;
 
-    /// Clients wait from now on; it is for the switchover of `request`.
+    /// Pauses clients for the switchover `request`.
     record Hold(RequestId request) implements PoolerPlan {}
 
-    /// Clients go to `primary`.
+    /// Routes clients to `primary`.
     record LetThrough(NodeId primary) implements PoolerPlan {}
 
-    /// It stays as it is: nobody is primary at the moment.
+    /// Changes nothing, because there is no primary at the moment.
     record Stay() implements PoolerPlan {}
 
-    /// What was done for the switchovers so far: clients are held for `held` since `heldMillis`, or for nobody when
-    /// that is null; `over` is the last switchover that they were held for and are no longer.
+    /// The pauses so far.
+    ///
+    /// @param held the switchover that clients are paused for, or null
+    /// @param heldMillis how long they have been paused
+    /// @param over the last switchover whose pause has ended
     record Done(
             @Nullable RequestId held,
             long heldMillis,
@@ -45,7 +48,7 @@ public sealed interface PoolerPlan {
         return done.isTooLong()
                 ? through
                 : switch (view.phase()) {
-                    // once let through, nobody is held again for the same switchover
+                    // Clients are never paused twice for the same switchover.
                     case Phase.Stopping(Phase.Switchover switchover) ->
                         switchover.request().equals(done.over()) ? through : new Hold(switchover.request());
                     case Phase.Freezing freezing -> freezing.switchover() == null ? through : asItIs;

@@ -9,9 +9,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/// Which physical replication slots a server has to hold for others (rule R3), on a primary and a standby alike:
-/// one for each server that the view has stream from it. Slots of other names are not pgbaton's, and one in use
-/// is left to whoever uses it.
+/// The physical replication slots to create and drop on a primary or standby (rule R3). A server needs one slot for
+/// each node that streams from it according to the view. Active slots and slots with other names are never dropped.
 public record SlotPlan(List<String> create, List<String> drop) {
 
     private static final String PREFIX = "repmgr_slot_";
@@ -27,7 +26,8 @@ public record SlotPlan(List<String> create, List<String> drop) {
         return slot.startsWith(PREFIX);
     }
 
-    /// Nothing changes between two primaries: the view does not say yet who streams from whom.
+    /// Plans the changes. Nothing changes during a change of primary, because the view does not have the new
+    /// upstreams yet.
     public static SlotPlan of(ClusterView view, NodeId me, Collection<Slot> there) {
         if (!(view.phase() instanceof Phase.Steady) || view.primary().isEmpty()) {
             return NOTHING;
@@ -47,7 +47,7 @@ public record SlotPlan(List<String> create, List<String> drop) {
                         .toList());
     }
 
-    /// One that the view gives no upstream streams from the primary.
+    /// A member without an upstream streams from the primary.
     private static boolean streamsFrom(ClusterView view, ClusterView.Member member, NodeId me) {
         NodeId upstream = member.upstream() == null ? view.primary().orElseThrow() : member.upstream();
         return !member.node().equals(me) && !view.isPrimary(member.node()) && upstream.equals(me);

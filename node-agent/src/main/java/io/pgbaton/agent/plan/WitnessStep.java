@@ -18,7 +18,7 @@ public sealed interface WitnessStep {
     /// Promises the election's term once the last grant has expired. `asked` counts the freezes read so far.
     record Answer(Decision.Freeze election, long asked) implements WitnessStep {}
 
-    /// `answered` is the `asked` of the last completed [Answer].
+    /// Returns the next step. `answered` is the `freezeCount` of the last completed [Answer].
     static WitnessStep next(DecisionLog log, Standing standing, long answered) {
         Optional<Decision.Freeze> election = log.orders().openElection();
         if (election.isPresent()) {

@@ -1,5 +1,4 @@
-/// What the view wants beside this server, compared with what is there: replication slots, and what PgBouncer does
-/// with its clients.
+/// Pure plans for replication slots, PgBouncer and witnesses, derived from the view.
 @NullMarked
 package io.pgbaton.agent.plan;
 
