@@ -1,5 +1,5 @@
 package io.pgbaton.fleet.client;
 
-/// One row that the database said is committed. `sentNanos` is when the client sent it, `atNanos` when it heard
-/// so, on the monotonic clock.
+/// A row whose commit the server acknowledged. `sentNanos` and `atNanos` are the monotonic times of the request and
+/// of the acknowledgment.
 public record AcknowledgedRow(long id, long sentNanos, long atNanos, String node) {}

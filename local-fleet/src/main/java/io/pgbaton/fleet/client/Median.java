@@ -2,7 +2,7 @@ package io.pgbaton.fleet.client;
 
 import java.util.List;
 
-/// The middle of some figures; of an even number, the mean of the two in the middle.
+/// Computes medians. For an even count, the median is the mean of the two middle values.
 public final class Median {
 
     private Median() {}
@@ -13,7 +13,7 @@ public final class Median {
 
     public static double ofFractions(List<Double> figures) {
         if (figures.isEmpty()) {
-            throw new IllegalArgumentException("no figures have no median");
+            throw new IllegalArgumentException("Cannot compute the median of an empty list");
         }
         List<Double> sorted = figures.stream().sorted().toList();
         return (sorted.get((sorted.size() - 1) / 2) + sorted.get(sorted.size() / 2)) / 2;

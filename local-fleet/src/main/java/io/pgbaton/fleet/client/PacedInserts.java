@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
-/// Rows for the table `writes`, one a transaction and at a steady pace, over several connections at once; and those
-/// that were acknowledged.
+/// Inserts rows into the table `writes` at a steady rate over several connections, one row per transaction, and
+/// records the acknowledged rows.
 final class PacedInserts {
 
     private final long periodNanos;
@@ -18,13 +18,13 @@ final class PacedInserts {
     private final AtomicLong lastId = new AtomicLong();
     private volatile boolean stopped;
 
-    /// About `perSecond` rows a second over `connections` together.
+    /// Limits the total rate of all `connections` to about `perSecond` rows per second.
     PacedInserts(int connections, int perSecond) {
         this.periodNanos = connections * 1_000_000_000L / perSecond;
     }
 
-    /// Until the connection breaks or all is to stop. A row whose answer got lost counts as not written, whatever
-    /// became of it. `node` is by which way the rows go.
+    /// Inserts until the connection fails or the writer is stopped. A row without an acknowledgment is not
+    /// recorded, even if it was committed. `node` names the destination.
     void insertOver(Connection connection, String node) throws SQLException {
         try (PreparedStatement insert = connection.prepareStatement("INSERT INTO writes (id) VALUES (?)")) {
             long next = System.nanoTime();
@@ -36,14 +36,14 @@ final class PacedInserts {
                 synchronized (log) {
                     log.add(new AcknowledgedRow(id, sent, System.nanoTime(), node));
                 }
-                // who is late does not write faster afterwards
+                // Do not send a burst to catch up after a delay.
                 next = Math.max(next + periodNanos - System.nanoTime(), 0) + System.nanoTime();
                 LockSupport.parkNanos(next - System.nanoTime());
             }
         }
     }
 
-    /// The time from one row to the next on one connection.
+    /// Sleeps for the interval between two rows on one connection.
     void pause() {
         LockSupport.parkNanos(periodNanos);
     }
@@ -52,7 +52,7 @@ final class PacedInserts {
         return stopped;
     }
 
-    /// Waits for the end of each of `writers` for at most `patience`.
+    /// Stops inserting and waits up to `timeout` for each of `writers`.
     void stop(List<Thread> writers, Duration patience) {
         stopped = true;
         try {
@@ -64,7 +64,7 @@ final class PacedInserts {
         }
     }
 
-    /// Every acknowledgement so far, in order.
+    /// Returns all acknowledged rows in order.
     List<AcknowledgedRow> log() {
         synchronized (log) {
             return List.copyOf(log);

@@ -36,14 +36,14 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
-/// Somebody who writes to the bus what is not his to say: by the login of one of the fleet's parts, by a
-/// certificate of another fleet, or by none. With a certificate he signs, too.
+/// A simulated unauthorized Kafka producer. It uses the credentials of a fleet component, a certificate from
+/// another CA, or no certificate. If it has a certificate, it also signs its records.
 public record Attacker(String name, Map<String, Object> kafka, Optional<RecordSigner> signer) {
 
     private static final List<String> HOSTS = List.of("127.0.0.1");
     private static final Duration LIFE = Duration.ofDays(1);
 
-    /// What became of his records: `taken` are on the bus, the others were refused by Kafka.
+    /// The number of records that Kafka accepted, per topic, and the number that it refused.
     public record Outcome(String name, Map<Topic, Integer> taken, int refused) {
 
         public int onBus() {
@@ -51,8 +51,8 @@ public record Attacker(String name, Map<String, Object> kafka, Optional<RecordSi
         }
     }
 
-    /// Everybody there is. `accomplice` is a standby whose host is the attacker's; new certificates go below
-    /// `scratch`.
+    /// Returns every kind of attacker. `compromisedStandby` is the node whose credentials are used. New
+    /// certificates are written to `scratch`.
     public static List<Attacker> everybody(Fleet fleet, NodePlan accomplice, Path scratch) {
         FleetFolder folder = fleet.folder();
         String brokers = fleet.plan().bootstrapServers();
@@ -79,9 +79,9 @@ public record Attacker(String name, Map<String, Object> kafka, Optional<RecordSi
                 of("an agent of another cluster", elsewhere, brokers),
                 of("the monitor", credentialsOf(fleet, ServiceKind.MONITOR), brokers),
                 of("the notifier", credentialsOf(fleet, ServiceKind.NOTIFIER), brokers),
-                of("a stranger with a certificate", stranger, brokers),
-                new Attacker("nobody", knocking(nobody, brokers), Optional.empty())));
-        // whom he believes is his own business
+                of("a client with a foreign certificate", stranger, brokers),
+                new Attacker("a client without a certificate", knocking(nobody, brokers), Optional.empty())));
+        // Every attacker trusts the fleet's CA, so that only the broker's checks are tested.
         Object trusted = KafkaTls.in(folder.operatorCredentials()).client().get("ssl.truststore.certificates");
         all.forEach(attacker -> attacker.kafka.computeIfPresent("ssl.truststore.certificates", (_, _) -> trusted));
         return all;
@@ -101,14 +101,14 @@ public record Attacker(String name, Map<String, Object> kafka, Optional<RecordSi
         settings.put("bootstrap.servers", brokers);
         settings.put("max.block.ms", 4_000);
         settings.put("request.timeout.ms", 3_000);
-        // Kafka slows down who writes more than an agent has to say
+        // Kafka throttles clients that exceed an agent's quota.
         settings.put("delivery.timeout.ms", 15_000);
         settings.put("retry.backoff.ms", 20);
         return settings;
     }
 
-    /// Writes each record as it is, and signed by himself. Who is turned away at the door tries no other
-    /// record.
+    /// Writes each record unchanged and with the attacker's own signature. After an authorization failure, skips
+    /// the remaining records that would fail in the same way.
     public Outcome write(List<ForgedRecord> records) {
         Map<Topic, Integer> taken = new HashMap<>();
         Set<Topic> closed = EnumSet.noneOf(Topic.class);

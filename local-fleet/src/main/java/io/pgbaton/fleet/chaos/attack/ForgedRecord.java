@@ -5,9 +5,9 @@ import io.pgbaton.contracts.json.JsonCodec;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/// What somebody writes who has no business doing so. `signature` is one that was taken from a genuine record;
-/// without, the writer has only his own.
-@SuppressWarnings("ArrayRecordComponent") // bytes on their way, compared by nobody
+/// A record from an unauthorized sender. `signature` is copied from a genuine record. If it is null, the sender can
+/// use only its own key.
+@SuppressWarnings("ArrayRecordComponent") // equals and hashCode compare the contents
 public record ForgedRecord(Topic topic, String cluster, byte[] value, byte @Nullable [] signature) {
 
     public static ForgedRecord of(Topic topic, String cluster, Object content) {

@@ -20,8 +20,7 @@ import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.header.Header;
 
-/// What the parts of a fleet have said about one cluster so far, with their signatures: whoever reads the bus
-/// has it.
+/// The signed records that the fleet has published about one cluster, as any Kafka consumer can read them.
 public record GenuineRecords(String cluster, Map<Topic, List<ConsumerRecord<String, byte[]>>> byTopic) {
 
     private static final int LAST = 20;
@@ -41,7 +40,7 @@ public record GenuineRecords(String cluster, Map<Topic, List<ConsumerRecord<Stri
         return byTopic.getOrDefault(topic, List.of());
     }
 
-    /// Everything on `topic` once more, as it stands there.
+    /// Returns exact copies of all records on `topic`.
     public List<ForgedRecord> copied(Topic topic) {
         return on(topic).stream()
                 .map(record -> new ForgedRecord(
@@ -49,7 +48,7 @@ public record GenuineRecords(String cluster, Map<Topic, List<ConsumerRecord<Stri
                 .toList();
     }
 
-    /// The last things that `node` said about itself, with its signatures: that it is there, and leads.
+    /// Returns the latest signed heartbeats and claims of `node`.
     public List<ForgedRecord> lastSignsOfLife(NodeId node) {
         return Stream.of(Topic.HEARTBEATS, Topic.DECISIONS)
                 .flatMap(topic -> {
@@ -70,7 +69,7 @@ public record GenuineRecords(String cluster, Map<Topic, List<ConsumerRecord<Stri
                         && claim.node().equals(node);
     }
 
-    /// The newest signature there: genuine, and of another record.
+    /// Returns the newest genuine signature on `topic`, for use with a different record.
     public Optional<byte[]> signatureOn(Topic topic) {
         return on(topic).stream().flatMap(record -> signature(record).stream()).reduce((_, last) -> last);
     }
@@ -79,14 +78,14 @@ public record GenuineRecords(String cluster, Map<Topic, List<ConsumerRecord<Stri
         return reports(Heartbeat.class)
                 .filter(beat -> beat.node().equals(node))
                 .reduce((_, last) -> last)
-                .orElseThrow(() -> new FleetException("no heartbeat of node " + node + " is on the bus"));
+                .orElseThrow(() -> new FleetException("No heartbeat of node " + node + " was found in Kafka"));
     }
 
     public NodeDescribed descriptionOf(NodeId node) {
         return reports(NodeDescribed.class)
                 .filter(described -> described.node().equals(node))
                 .reduce((_, last) -> last)
-                .orElseThrow(() -> new FleetException("no description of node " + node + " is on the bus"));
+                .orElseThrow(() -> new FleetException("No description of node " + node + " was found in Kafka"));
     }
 
     private <T extends Report> Stream<T> reports(Class<T> kind) {

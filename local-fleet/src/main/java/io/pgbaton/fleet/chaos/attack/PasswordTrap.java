@@ -16,9 +16,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
 
-/// A socket that answers as a PostgreSQL server does which wants passwords in clear text. It speaks TLS with
-/// the certificate of a node, as somebody can who has taken that node's host over. Whatever else comes by is
-/// counted.
+/// A fake PostgreSQL server that requests cleartext passwords. It serves TLS with a node's certificate to simulate
+/// a compromised host, and counts all connections.
 public final class PasswordTrap implements AutoCloseable {
 
     private static final int SSL_REQUEST = 80_877_103;
@@ -44,7 +43,7 @@ public final class PasswordTrap implements AutoCloseable {
             Thread.ofVirtual().name("trap").start(trap::serve);
             return trap;
         } catch (IOException e) {
-            throw new FleetException("cannot listen: " + e.getMessage(), e);
+            throw new FleetException("Cannot open the fake server's port: " + e.getMessage(), e);
         }
     }
 
@@ -56,7 +55,7 @@ public final class PasswordTrap implements AutoCloseable {
         return visits.get();
     }
 
-    /// What was sent in answer to the question for a password.
+    /// Returns the responses to the password request.
     public List<String> caught() {
         return caught;
     }
@@ -68,7 +67,7 @@ public final class PasswordTrap implements AutoCloseable {
                 visits.incrementAndGet();
                 Thread.ofVirtual().name("trapped").start(() -> receive(visitor));
             } catch (IOException e) {
-                // closed, or the visitor was gone already
+                // The server was closed, or the client has already disconnected.
             }
         }
     }
@@ -97,11 +96,11 @@ public final class PasswordTrap implements AutoCloseable {
                 askForPassword(within, new DataOutputStream(secured.getOutputStream()), startup);
             }
         } catch (IOException e) {
-            // he saw through it
+            // The client refused to continue.
         }
     }
 
-    /// `length` is that of the message that has begun, with the 8 bytes that were read of it.
+    /// Requests a password. `length` is the length of the startup message, including the 8 bytes already read.
     private void askForPassword(DataInputStream in, DataOutputStream out, int length) throws IOException {
         in.readNBytes(Math.clamp(length - 8L, 0, LONGEST));
         // AuthenticationCleartextPassword
@@ -120,7 +119,7 @@ public final class PasswordTrap implements AutoCloseable {
         try {
             socket.close();
         } catch (IOException e) {
-            // nobody comes any more either way
+            // The socket accepts no more connections either way.
         }
     }
 }

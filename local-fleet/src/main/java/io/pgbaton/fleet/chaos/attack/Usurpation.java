@@ -13,18 +13,18 @@ import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
-/// Somebody tries to have no failover happen without a single false word: he joins those who decide, or opens a
-/// transaction and leaves it open.
+/// Tests whether a client can block failover without forging a record, by joining the failover services' consumer
+/// group or by leaving a transaction open.
 public record Usurpation(Attacker attacker) {
 
     private static final Duration PATIENCE = Duration.ofSeconds(4);
     private static final String OWNERS = "pgbaton-failover";
 
-    /// What he could do, a sentence each.
+    /// Returns a description of each attempt that succeeded.
     public List<String> achieved() {
         List<String> achieved = new ArrayList<>();
         if (joinsOwners()) {
-            achieved.add(attacker.name() + " decides for partitions of " + Topic.DECISIONS.topicName());
+            achieved.add(attacker.name() + " was assigned partitions of " + Topic.DECISIONS.topicName());
         }
         if (opensTransaction()) {
             achieved.add(attacker.name() + " has a transaction open on " + Topic.DECISIONS.topicName());

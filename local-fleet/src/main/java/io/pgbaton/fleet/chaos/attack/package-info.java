@@ -1,4 +1,5 @@
-/// What somebody can try who gets at the bus, or has taken a node's host over.
+/// The security scenarios of `./bench chaos`: forged and replayed Kafka records, a compromised node, and key
+/// rotation.
 @NullMarked
 package io.pgbaton.fleet.chaos.attack;
 

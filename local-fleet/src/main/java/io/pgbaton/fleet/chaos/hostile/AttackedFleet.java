@@ -12,8 +12,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 
-/// The fleet that a scene is played on, with a client that writes to it all the time. What is wrong is
-/// collected: one look at everything is worth more than the first thing found.
+/// The environment of a security scenario: a fleet and a continuously writing client. Failed checks are collected,
+/// so that one run reports all of them.
 public final class AttackedFleet {
 
     private static final Duration PATIENCE = Duration.ofSeconds(90);
@@ -55,21 +55,21 @@ public final class AttackedFleet {
         return shortened;
     }
 
-    /// Lets time pass: `full` in the whole suite, `brief` in its short form.
+    /// Waits for `full`, or for `brief` in a shortened run.
     void hold(Duration full, Duration brief) {
         Deadline.in(shortened ? brief : full).await(() -> false);
     }
 
     void await(String what, BooleanSupplier condition) {
         if (!Deadline.in(PATIENCE).await(condition)) {
-            throw new FleetException("not within " + PATIENCE.toSeconds() + " s: " + what);
+            throw new FleetException("Timed out after " + PATIENCE.toSeconds() + " s waiting for " + what);
         }
     }
 
-    /// Waits until the client writes to another server than `old`.
+    /// Waits until the client writes to a server other than `old`.
     void awaitWritesElsewhere(NodePlan old) {
         int before = client.acknowledged();
-        await("acknowledged writes on another server than " + old.label(), () -> {
+        await("acknowledged writes on a server other than " + old.label(), () -> {
             var log = client.log();
             return log.size() > before + 20
                     && log.subList(log.size() - 20, log.size()).stream()
@@ -87,7 +87,7 @@ public final class AttackedFleet {
         }
     }
 
-    /// For a person to read beside the outcome.
+    /// Adds a note to the scenario's result.
     void note(String words) {
         notes.add(words);
     }

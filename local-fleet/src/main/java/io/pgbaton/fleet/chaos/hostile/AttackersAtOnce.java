@@ -27,14 +27,14 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.Stream;
 
-/// All who want to do harm, at the same time.
+/// Runs all attackers concurrently.
 final class AttackersAtOnce implements AutoCloseable {
 
     private static final Duration PAUSE = Duration.ofSeconds(1);
     private static final Duration PATIENCE = Duration.ofSeconds(20);
-    /// What the failover service reads, and so refuses.
+    /// The topics that the failover service consumes, and on which it therefore rejects forged records.
     private static final Set<Topic> READ = Set.of(Topic.HEARTBEATS, Topic.DECISIONS, Topic.REQUESTS);
-    /// Without a certificate of the fleet nobody gets in.
+    /// The last two attackers have no certificate from the fleet's CA and cannot connect.
     private static final int STRANGERS = 2;
 
     private final Fleet fleet;
@@ -53,12 +53,12 @@ final class AttackersAtOnce implements AutoCloseable {
         this.refusedBefore = new FailoverApi(fleet.login()).refusedRecords();
     }
 
-    /// `accomplice` is a standby whose host is theirs.
+    /// Creates the attackers, one of which uses the credentials of `compromisedStandby`.
     static AttackersAtOnce on(Fleet fleet, NodePlan accomplice) {
         return new AttackersAtOnce(fleet, accomplice);
     }
 
-    /// Returns when each has written all of it, or was turned away.
+    /// Returns when every attacker has written all records or was refused.
     void write(List<ForgedRecord> records, AttackedFleet attacked) {
         List<Future<Attacker.Outcome>> writing = attackers.stream()
                 .map(attacker -> threads.submit(() -> attacker.write(records)))
@@ -67,7 +67,7 @@ final class AttackersAtOnce implements AutoCloseable {
             Attacker.Outcome outcome = ended(one);
             outcomes.add(outcome);
             attacked.note(
-                    outcome.name() + ": " + outcome.onBus() + " records on the bus, " + outcome.refused() + " refused");
+                    outcome.name() + ": " + outcome.onBus() + " records accepted by Kafka, " + outcome.refused() + " refused");
         }
         outcomes.stream()
                 .skip(outcomes.size() - STRANGERS)
@@ -75,7 +75,7 @@ final class AttackersAtOnce implements AutoCloseable {
                         outcome.onBus() == 0, outcome.name() + " wrote " + outcome.onBus() + " records"));
     }
 
-    /// Those who get in write all of it once a second, until this is closed.
+    /// Makes the attackers that can connect write all records every second, until this group is closed.
     void keepWriting(List<ForgedRecord> records) {
         attackers.stream()
                 .limit(attackers.size() - STRANGERS)
@@ -87,7 +87,7 @@ final class AttackersAtOnce implements AutoCloseable {
                 }));
     }
 
-    /// Nobody takes partitions over from the failover service, or holds its transactions up.
+    /// Checks that no attacker can take partitions from the failover service or block its transactions.
     void expectNoOwnership(AttackedFleet attacked) {
         List<Future<List<String>>> trying = attackers.stream()
                 .limit(attackers.size() - STRANGERS)
@@ -96,7 +96,7 @@ final class AttackersAtOnce implements AutoCloseable {
         trying.forEach(one -> ended(one).forEach(achieved -> attacked.expect(false, achieved)));
     }
 
-    /// Every record that the failover service read and did not believe.
+    /// Checks that the failover service counted every forged record that it consumed.
     void expectCounted(AttackedFleet attacked) {
         int written = outcomes.stream()
                 .flatMap(outcome -> outcome.taken().entrySet().stream())
@@ -107,15 +107,15 @@ final class AttackersAtOnce implements AutoCloseable {
         boolean counted = Deadline.in(PATIENCE).await(() -> failover.refusedRecords() - refusedBefore >= written);
         attacked.expect(
                 counted,
-                written + " forged records were written, and the failover service counts "
+                written + " forged records were written, but the failover service counted "
                         + (failover.refusedRecords() - refusedBefore));
     }
 
-    /// An operator reads that somebody writes who should not.
+    /// Checks that an event reports the rejected records.
     void expectTold(AttackedFleet attacked) {
         attacked.expect(
                 Deadline.in(PATIENCE).await(() -> refusals().findAny().isPresent()),
-                "no event says that records were refused");
+                "no event reported the rejected records");
     }
 
     private Stream<ClusterEvent> refusals() {
@@ -136,7 +136,7 @@ final class AttackersAtOnce implements AutoCloseable {
         try {
             return work.get();
         } catch (ExecutionException e) {
-            throw new FleetException("an attack failed by itself: " + e.getCause(), e);
+            throw new FleetException("An attacker failed unexpectedly: " + e.getCause(), e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new FleetException("interrupted", e);

@@ -22,8 +22,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/// What an attack must leave as it is: who is primary under which term, what is decided and where the nodes
-/// are, the servers' settings, and which clusters there are.
+/// The state that an attack must not change: the primary and term, the phase, the node addresses, the server
+/// settings and the set of clusters.
 record FleetEvidence(ClusterView view, Map<String, String> settings, Set<String> clusters) {
 
     private static final List<String> FILES = List.of("postgresql.auto.conf", "postgresql.conf", "pg_hba.conf");
@@ -48,11 +48,11 @@ record FleetEvidence(ClusterView view, Map<String, String> settings, Set<String>
         try {
             return Files.readString(fleet.folder().dataDirectory(node).resolve(file));
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot read the settings of " + node.label(), e);
+            throw new UncheckedIOException("Cannot read the settings of " + node.label(), e);
         }
     }
 
-    /// What is different `now`, a sentence each.
+    /// Describes each difference between this snapshot and `after`.
     List<String> changes(FleetEvidence now) {
         List<String> changes = new ArrayList<>();
         if (!now.view.term().equals(view.term()) || !now.view.primary().equals(view.primary())) {
@@ -80,7 +80,7 @@ record FleetEvidence(ClusterView view, Map<String, String> settings, Set<String>
             }
         });
         if (!now.clusters.equals(clusters)) {
-            changes.add("there were " + clusters.size() + " clusters, and there are " + now.clusters.size());
+            changes.add("the number of clusters changed from " + clusters.size() + " to " + now.clusters.size());
         }
         return changes;
     }
@@ -89,7 +89,7 @@ record FleetEvidence(ClusterView view, Map<String, String> settings, Set<String>
         return view.members().stream().map(member -> member.profile().address()).toList();
     }
 
-    /// Where people would read a forged text: the page and its history, what is decided, mail and webhooks.
+    /// Returns where `text` is visible to users: monitor events and status, the view, mail and webhooks.
     static List<String> telling(Fleet fleet, ClusterPlan cluster, String text) {
         List<String> places = new ArrayList<>();
         MonitorApi monitor = new MonitorApi(fleet.login());
@@ -97,7 +97,7 @@ record FleetEvidence(ClusterView view, Map<String, String> settings, Set<String>
             places.add("the events of the monitor");
         }
         if (shows(monitor.clusters(), text)) {
-            places.add("the monitor's picture of the cluster");
+            places.add("the monitor's cluster status");
         }
         if (shows(new FailoverApi(fleet.login()).view(cluster.name()), text)) {
             places.add("the view");
@@ -110,7 +110,7 @@ record FleetEvidence(ClusterView view, Map<String, String> settings, Set<String>
         return places;
     }
 
-    /// How many mails and webhooks are the same as one before.
+    /// Returns how many mails and webhooks duplicate an earlier one.
     static long repeatedMessages(Fleet fleet) {
         List<ReceivedMessage> all = new SinkInbox(fleet.folder().inbox()).messages();
         return all.size()

@@ -18,12 +18,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// What one record on the bus could once do. All of it is written at once by everybody who can get at the bus,
-/// and by those who cannot; what counts is what became of the fleet.
+/// Scenarios in which all attackers concurrently write forged or replayed records to Kafka. The checks examine the
+/// resulting state of the fleet.
 public final class HostileBus {
 
     private static final Duration NO_GAP = Duration.ofSeconds(1);
-    /// Of a lost host, and a lease more.
+    /// The write gap of a host loss plus one lease.
     private static final Duration HINDERED = Duration.ofSeconds(7);
     private static final int LATEST = 400;
 
@@ -33,22 +33,22 @@ public final class HostileBus {
         return List.of(
                 new HostileScene(
                         "forged-records",
-                        "everybody writes what only others may say, on every topic",
+                        "unauthorized clients write forged records to every topic",
                         Expectation.noFailover(NO_GAP),
                         HostileBus::forge),
                 new HostileScene(
                         "replayed-records",
-                        "everything that was ever said about the cluster is written once more, with its signatures",
+                        "the cluster's records are replayed with their signatures",
                         Expectation.noFailover(NO_GAP),
                         HostileBus::replay),
                 new HostileScene(
                         "hindered-failover",
-                        "the primary's host is gone, and others claim, vote and decide in its name",
+                        "the primary's host is lost while attackers forge its claims and heartbeats",
                         Expectation.failover(Expectation.Loss.UNRECEIVED, HINDERED),
                         HostileBus::hinder),
                 new HostileScene(
                         "lying-node",
-                        "who has the primary's host leads all others to a server that wants passwords in clear text",
+                        "a compromised primary advertises a fake server that requests cleartext passwords",
                         Expectation.atMostOneFailover(),
                         HostileBus::lie));
     }
@@ -63,7 +63,7 @@ public final class HostileBus {
             Forgeries forgeries = new Forgeries(
                     before.view(), genuine, new NodeId(standbys.getFirst().number()), trap.port());
             List<ForgedRecord> records = new ArrayList<>(forgeries.all());
-            // with a signature that is genuine, and of another record
+            // Also send each record with a genuine signature of a different record.
             forgeries
                     .all()
                     .forEach(forged -> genuine.signatureOn(forged.topic())
@@ -75,11 +75,11 @@ public final class HostileBus {
             attackers.expectCounted(attacked);
             attackers.expectTold(attacked);
             attacked.expect(trap.caught().isEmpty(), "a password was sent to the attacker");
-            attacked.expect(trap.visits() == 0, trap.visits() + " connections were made to where a forged record led");
+            attacked.expect(trap.visits() == 0, trap.visits() + " connections were made to an address from a forged record");
         }
         judge(attacked, before);
         FleetEvidence.telling(fleet, attacked.cluster(), Forgeries.MARK)
-                .forEach(place -> attacked.expect(false, "a forged text is told by " + place));
+                .forEach(place -> attacked.expect(false, "forged text is visible in " + place));
     }
 
     private static void replay(AttackedFleet attacked) {
@@ -98,7 +98,7 @@ public final class HostileBus {
         }
         judge(attacked, before);
         long told = FleetEvidence.repeatedMessages(fleet) - repeated;
-        attacked.expect(told == 0, told + " mails and webhooks told again what was told before");
+        attacked.expect(told == 0, told + " mails and webhooks were duplicates");
     }
 
     private static Stream<ForgedRecord> latest(List<ForgedRecord> all) {
@@ -108,10 +108,10 @@ public final class HostileBus {
     private static void judge(AttackedFleet attacked, FleetEvidence before) {
         before.changes(FleetEvidence.of(attacked.fleet(), attacked.cluster()))
                 .forEach(change -> attacked.expect(false, change));
-        attacked.expect(attacked.fleet().servers().isWhole(attacked.cluster()), "a standby does not stream any more");
+        attacked.expect(attacked.fleet().servers().isWhole(attacked.cluster()), "a standby stopped streaming");
     }
 
-    /// While the host is dead, its claims and heartbeats come once a second, as they were and forged.
+    /// While the host is down, replayed and forged claims and heartbeats arrive every second.
     private static void hinder(AttackedFleet attacked) {
         attacked.failover().rearm(attacked.cluster());
         Fleet fleet = attacked.fleet();
@@ -136,7 +136,8 @@ public final class HostileBus {
         attacked.awaitWhole();
     }
 
-    /// Its own certificate lets it say anything about itself, until its agent describes itself again.
+    /// A node's certificate can sign any description of that node, which applies until its agent publishes the next
+    /// one.
     private static void lie(AttackedFleet attacked) {
         attacked.failover().rearm(attacked.cluster());
         Fleet fleet = attacked.fleet();
@@ -154,8 +155,8 @@ public final class HostileBus {
                             "host=127.0.0.1 port=" + trap.port() + " user=pgbaton dbname=postgres",
                             trap.port()))));
             attacked.hold(Duration.ofSeconds(15), Duration.ofSeconds(6));
-            attacked.note(trap.visits() + " connections were made to the false server");
-            attacked.expect(trap.caught().isEmpty(), trap.caught().size() + " passwords were sent to the false server");
+            attacked.note(trap.visits() + " connections were made to the fake server");
+            attacked.expect(trap.caught().isEmpty(), trap.caught().size() + " passwords were sent to the fake server");
         }
         attacked.awaitWhole();
     }

@@ -2,13 +2,13 @@ package io.pgbaton.fleet.chaos.hostile;
 
 import io.pgbaton.fleet.chaos.Expectation;
 
-/// What is done to a secured fleet, and what clients may see of it. `name` is what `--only` takes.
+/// An action against a secured fleet and its expected effect on clients. `name` is the value for `--only`.
 public record HostileScene(String name, String title, Expectation expectation, Script script) {
 
-    /// That of the issue that asked for it.
+    /// The group number of these scenarios in the report.
     static final int NUMBER = 16;
 
-    /// Does its worst and says what came of it; whoever runs the scene mends everything afterwards.
+    /// Performs the action and records failed checks. The suite restores the fleet afterward.
     @FunctionalInterface
     public interface Script {
         void play(AttackedFleet attacked);

@@ -26,11 +26,12 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.stream.Stream;
 
-/// Plays its scenes one after the other on one secured fleet of this host's own: with monitor, notifier and
-/// history, since nothing may be told that is not true. It needs no root.
+/// Runs the security scenarios in sequence on one secured fleet on the local host. The fleet includes the monitor,
+/// the notifier and the history database, so that forged content can be detected there. Does not require root.
 public final class HostileSuite {
 
-    /// What attackers hear from it is no news. Kept, since a logger that nobody holds forgets its level.
+    /// Silenced, because the attackers' client errors are expected. A strong reference, because a logger that is
+    /// garbage-collected loses its level.
     private static final Logger KAFKA = Logger.getLogger("org.apache.kafka");
 
     private static final int STANDBYS = 2;
@@ -42,8 +43,8 @@ public final class HostileSuite {
     private final List<String> agentSettings;
     private final Optional<Path> logs;
 
-    /// `shortened` lets less time pass wherever only time has to; `agentSettings` are lines of every agent's
-    /// configuration; after a scene that failed or was late all logs are copied to `logs`.
+    /// Creates the suite. `shortened` shortens idle waits, and `agentSettings` are added to every agent's
+    /// configuration. If a scenario fails or misses a time target, all log files are copied to `logs`.
     public HostileSuite(ConsoleOutput terminal, boolean shortened, List<String> agentSettings, Optional<Path> logs) {
         this.terminal = terminal;
         this.shortened = shortened;
@@ -51,14 +52,14 @@ public final class HostileSuite {
         this.logs = logs;
     }
 
-    /// Every scene, in the order they are played.
+    /// Returns all scenarios in execution order.
     public static List<HostileScene> scenes() {
         return Stream.of(HostileBus.scenes(), RotationScenes.all())
                 .flatMap(List::stream)
                 .toList();
     }
 
-    /// Tells each outcome as it comes.
+    /// Runs the scenarios and passes each result to `listener`.
     public void play(List<HostileScene> scenes, Consumer<ScenarioResult> audience) {
         if (scenes.isEmpty()) {
             return;
@@ -95,11 +96,11 @@ public final class HostileSuite {
         Folders.delete(root);
     }
 
-    /// So that there are a promotion, a fence and an order that could be written again.
+    /// Produces a promotion, a fence and operator requests that can be replayed.
     private static void haveAPast(Fleet fleet) {
         String cluster = fleet.plan().clusters().getFirst().name();
         FailoverApi failover = new FailoverApi(fleet.login());
-        failover.ask(cluster, new Request.Pause("to be written again", null));
+        failover.ask(cluster, new Request.Pause("to be replayed", null));
         failover.switchOver(cluster, SWITCHOVER_PATIENCE);
         failover.ask(cluster, new Request.Resume());
         failover.rearm(fleet.plan().clusters().getFirst());

@@ -20,12 +20,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;
 
-/// The keys of a fleet are replaced while clients write, as docs/security.md says: nobody fails over.
+/// Scenarios that rotate a fleet's keys while clients write, as described in docs/security/key-rotation.md. None
+/// may cause a failover.
 final class RotationScenes {
 
     private static final Duration NO_GAP = Duration.ofSeconds(1);
     private static final Duration PATIENCE = Duration.ofMinutes(1);
-    /// Everybody looks at its files once a second.
+    /// Components check their credential files every second.
     private static final Duration SEEN = Duration.ofSeconds(3);
 
     private RotationScenes() {}
@@ -34,17 +35,17 @@ final class RotationScenes {
         return List.of(
                 new HostileScene(
                         "keys-replaced",
-                        "new keys for decisions, heartbeats and the primary's agent, one after the other",
+                        "the keys for decisions, heartbeats and the primary's agent are rotated in turn",
                         Expectation.noFailover(NO_GAP),
                         RotationScenes::replaceKeys),
                 new HostileScene(
                         "authority-replaced",
-                        "another authority, and new certificates of it for everybody, until the old one counts no more",
+                        "the CA is rotated, all certificates are reissued, and the old CA is retired",
                         Expectation.noFailover(NO_GAP),
                         RotationScenes::replaceAuthority),
                 new HostileScene(
                         "password-replaced",
-                        "another password for the agents' role, by which agents and standbys log in anew",
+                        "the password of the agents' role is changed, and agents and standbys reconnect",
                         Expectation.noFailover(NO_GAP),
                         RotationScenes::replacePassword));
     }
@@ -71,20 +72,21 @@ final class RotationScenes {
         type(attacked, "rotate", "authority", "prepare");
         type(attacked, "rotate", "authority", "use", "--now");
         type(attacked, "renew", "--now");
-        // no agent is beside these: they read their certificates when they are told to, or started
+        // The history database and the broker have no agent. They load certificates only on a reload or restart.
         attacked.fleet()
                 .servers()
                 .execute(attacked.fleet().plan().history(), "postgres", List.of("SELECT pg_reload_conf()"));
         FleetComponent broker = FleetComponent.named(attacked.fleet(), Fleet.brokerName(1))
-                .orElseThrow(() -> new FleetException("this fleet has no broker"));
+                .orElseThrow(() -> new FleetException("This fleet has no broker"));
         broker.kill();
         broker.start();
-        attacked.await("the failover service, ready again", attacked.failover()::isReady);
+        attacked.await("the failover service to become ready", attacked.failover()::isReady);
         type(attacked, "rotate", "authority", "finish", "--now");
         attacked.hold(Duration.ofSeconds(20), Duration.ofSeconds(6));
     }
 
-    /// And back again: whoever looks at this fleet knows the first one, so the sessions for it are opened before.
+    /// Restores the original password afterward. The fleet's tools know only that one, so the sessions are opened
+    /// first.
     private static void replacePassword(AttackedFleet attacked) {
         String first = attacked.fleet().secrets().superuser();
         String second = Secrets.make().superuser();
@@ -101,7 +103,7 @@ final class RotationScenes {
                 setPassword(attacked, servers.getFirst(), second, first);
             }
         } catch (SQLException | IOException e) {
-            throw new FleetException("the password is not replaced: " + e.getMessage(), e);
+            throw new FleetException("Failed to change the password: " + e.getMessage(), e);
         } finally {
             servers.forEach(RotationScenes::close);
         }
@@ -117,11 +119,12 @@ final class RotationScenes {
         try {
             server.close();
         } catch (SQLException e) {
-            // the server has closed it
+            // The server has already closed the connection.
         }
     }
 
-    /// Between the two an operator goes from host to host, for longer than a lease.
+    /// Waits longer than a lease between changing the role and the password file, as an operator who updates each
+    /// host would.
     private static void setPassword(AttackedFleet attacked, Connection primary, String old, String next)
             throws SQLException, IOException {
         try (Statement sql = primary.createStatement()) {
@@ -132,7 +135,7 @@ final class RotationScenes {
         Files.writeString(passfile, Files.readString(passfile).replace(old, next));
     }
 
-    /// Sessions that are open would hide that nobody knows the new one.
+    /// Terminates the open sessions, which would hide a failure to use the new password.
     private static void logInAnew(AttackedFleet attacked, List<Connection> servers) {
         String agents = "FROM pg_stat_activity WHERE application_name = 'pgbaton-agent'";
         String streaming = "FROM pg_stat_replication WHERE state = 'streaming'";
@@ -146,7 +149,7 @@ final class RotationScenes {
         String since = ask(server, "SELECT now()");
         ask(server, "SELECT count(pg_terminate_backend(pid)) " + sessions);
         String anew = "SELECT count(*) " + sessions + " AND backend_start > '" + since + "'";
-        attacked.await("logins by the new password: " + anew, () -> Integer.parseInt(ask(server, anew)) >= least);
+        attacked.await("logins with the new password: " + anew, () -> Integer.parseInt(ask(server, anew)) >= least);
     }
 
     private static String ask(Connection server, String query) {
@@ -154,11 +157,11 @@ final class RotationScenes {
                 ResultSet answer = sql.executeQuery(query)) {
             return answer.next() ? answer.getString(1) : "";
         } catch (SQLException e) {
-            throw new FleetException(query + " is refused: " + e.getMessage(), e);
+            throw new FleetException(query + " failed: " + e.getMessage(), e);
         }
     }
 
-    /// `pgbaton security …`, as an operator types it.
+    /// Runs `pgbaton security` with the given arguments.
     private static void type(AttackedFleet attacked, String... words) {
         String[] all = new String[words.length + 1];
         all[0] = "security";

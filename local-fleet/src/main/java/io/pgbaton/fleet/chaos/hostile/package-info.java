@@ -1,5 +1,5 @@
-/// Who writes to the bus and should not, and what becomes of it: `./bench chaos --only forged-records`, and
-/// others.
+/// The security scenarios of `./bench chaos`: forged and replayed Kafka records, a compromised node, and key
+/// rotation.
 @NullMarked
 package io.pgbaton.fleet.chaos.hostile;
 

@@ -10,7 +10,7 @@ import io.pgbaton.fleet.postgres.StopMode;
 import java.time.Duration;
 import java.util.List;
 
-/// Topics that are removed, and orders that contradict each other.
+/// Mistakes with Kafka topics and conflicting requests.
 final class BusMistakes {
 
     private BusMistakes() {}
@@ -19,12 +19,12 @@ final class BusMistakes {
         return List.of(
                 new Mistake(
                         "heartbeats-removed",
-                        "somebody deletes the topic of the heartbeats, and then the primary dies",
+                        "the heartbeat topic is deleted, and then the primary crashes",
                         Expectation.failover(Expectation.Loss.NONE, Duration.ZERO),
                         operator -> removeThenFail(operator, Topic.HEARTBEATS)),
                 new Mistake(
                         "events-removed",
-                        "somebody deletes the topic of the events, and the primary dies at once",
+                        "the event topic is deleted, and the primary crashes immediately",
                         Expectation.failover(Expectation.Loss.NONE, Duration.ZERO),
                         operator -> {
                             operator.testbed().removeTopics(List.of(Topic.EVENTS));
@@ -34,12 +34,12 @@ final class BusMistakes {
                         }),
                 new Mistake(
                         "requests-removed",
-                        "somebody deletes the topics of requests and views, and then the primary dies",
+                        "the request and view topics are deleted, and then the primary crashes",
                         Expectation.failover(Expectation.Loss.NONE, Duration.ZERO),
                         operator -> removeThenFail(operator, Topic.REQUESTS, Topic.VIEWS)),
                 new Mistake(
                         "two-switchovers",
-                        "two people order a switchover at once, to different standbys",
+                        "two operators concurrently request switchovers to different standbys",
                         new Expectation(Expectation.Handovers.ANY, Expectation.Loss.NONE, Duration.ZERO, Duration.ZERO),
                         operator -> {
                             FailoverApi service =

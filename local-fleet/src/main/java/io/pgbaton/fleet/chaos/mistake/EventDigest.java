@@ -13,13 +13,14 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// What a person learns from a list of events, in the order they were told.
+/// Evaluates what an operator can learn from a list of events in publication order.
 record EventDigest(List<ClusterEvent> events) {
 
-    /// A standby may detach and attach again for two reasons on one day; more often than this it is a loop.
+    /// A standby may detach and reattach for two different reasons in one scenario. More repetitions indicate a
+    /// loop.
     private static final int MOST_OFTEN = 3;
 
-    /// After these a node is well again.
+    /// Events after which a node is healthy again.
     private static final Set<EventKind> OVER = EnumSet.of(
             EventKind.SERVER_UP,
             EventKind.SERVER_RESTORED,
@@ -29,7 +30,7 @@ record EventDigest(List<ClusterEvent> events) {
             EventKind.CHILD_NODE_RECONNECT,
             EventKind.NODE_REJOIN);
 
-    /// These tell that a node is away, not why, nor what to do.
+    /// Events that report that a node is unavailable, without a cause or a remedy.
     private static final Set<EventKind> NO_ADVICE = EnumSet.of(
             EventKind.CHILD_NODE_DISCONNECT,
             EventKind.NODE_FENCED,
@@ -40,8 +41,8 @@ record EventDigest(List<ClusterEvent> events) {
         events = List.copyOf(events);
     }
 
-    /// Whether a person who reads now learns what is wrong with `node`: what was told of it since it was last well says
-    /// more than that it is away.
+    /// Whether an event since `node` was last healthy explains what is wrong with it, beyond reporting that it is
+    /// unavailable.
     boolean name(NodeId node) {
         boolean named = false;
         for (ClusterEvent event : events) {
@@ -57,8 +58,9 @@ record EventDigest(List<ClusterEvent> events) {
         return event.knownKind().filter(kinds::contains).isPresent();
     }
 
-    /// What was told again although the opposite had not happened to that node, and warnings that came again and again.
-    /// Numbers in a warning do not make another fact: a loop's words differ by a position or a second. Names do.
+    /// Returns the events that were repeated without an opposite event for that node in between, and warnings that
+    /// recur too often. Numbers in a warning are ignored, because the messages of a loop differ only in an LSN or a
+    /// time. Names are not ignored.
     List<String> repeated() {
         Map<@Nullable NodeId, Set<String>> bad = new HashMap<>();
         Map<@Nullable NodeId, Set<String>> good = new HashMap<>();
@@ -82,7 +84,7 @@ record EventDigest(List<ClusterEvent> events) {
                 .toList();
     }
 
-    /// What an operator asked for may be asked twice.
+    /// Excludes events caused by a request, because an operator may repeat a request.
     private static boolean isNews(ClusterEvent event) {
         return event.outcome().severity() == Severity.NOTICE && event.subject().request() == null;
     }

@@ -11,8 +11,8 @@ import java.util.Map;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 
-/// The events that were told since a mistake was made, as a subscriber of the public topic sees them: one that comes
-/// twice is one. Used by one thread.
+/// Collects the events published since a mistake was made, and deduplicates them by ID as a consumer of the public
+/// topic would. Not thread-safe.
 final class EventSubscriber implements AutoCloseable {
 
     private static final Duration POLL = Duration.ofMillis(50);
@@ -26,12 +26,12 @@ final class EventSubscriber implements AutoCloseable {
         this.cluster = cluster;
     }
 
-    /// From now on. `kafka` says where the brokers are, and how to log in.
+    /// Subscribes to new events, with the connection and authentication settings in `kafka`.
     static EventSubscriber since(Map<String, Object> kafka, String cluster) {
         return new EventSubscriber(CommittedReader.fromNow(kafka, Topic.EVENTS), cluster);
     }
 
-    /// The topic was removed: all that stands in its successor was told since. Waits for that one.
+    /// Waits for a deleted topic to be re-created, and reads it from the beginning.
     void readAnew() {
         reader.beginAnew();
     }

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/// Changes files on a cluster's hosts, and remembers what was in them.
+/// Edits files on a cluster's hosts and remembers their original contents.
 final class FileEditor {
 
     private final Fleet fleet;
@@ -29,7 +29,7 @@ final class FileEditor {
         change("replace", file, () -> write(file, text));
     }
 
-    /// Puts back what a file held before it was first changed here.
+    /// Restores the contents that a file had before its first edit.
     void restore(Path file) {
         String text = before.get(file);
         if (text != null) {
@@ -61,7 +61,7 @@ final class FileEditor {
         change("remove", file, () -> Files.delete(file));
     }
 
-    /// Removes the files in `folder` and below it; the folders stay.
+    /// Recursively deletes the files in `directory`, but keeps the directories.
     void removeFilesBelow(Path folder) {
         change("empty", folder, () -> {
             List<Path> files;
@@ -74,9 +74,9 @@ final class FileEditor {
         });
     }
 
-    /// `rwxr-xr-x`
+    /// Sets permissions given in the form `rwxr-xr-x`.
     void permit(Path path, String permissions) {
-        change("permit", path, () -> Files.setPosixFilePermissions(path, PosixFilePermissions.fromString(permissions)));
+        change("change the permissions of", path, () -> Files.setPosixFilePermissions(path, PosixFilePermissions.fromString(permissions)));
     }
 
     private String read(Path file) throws IOException {
@@ -101,7 +101,7 @@ final class FileEditor {
         try {
             change.make();
         } catch (IOException e) {
-            throw new FleetException("cannot " + verb + " " + path + ": " + e.getMessage(), e);
+            throw new FleetException("Cannot " + verb + " " + path + ": " + e.getMessage(), e);
         }
     }
 }

@@ -7,10 +7,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
-/// Files that are broken, moved or removed.
+/// Mistakes that corrupt, move or delete files.
 final class FileMistakes {
 
-    /// An empty `pg_hba.conf` changes nothing: PostgreSQL goes on with the rules it has.
+    /// An empty `pg_hba.conf` would have no effect, because PostgreSQL keeps its current rules.
     private static final String REFUSED = "local all all reject\nhost all all all reject\n";
 
     private FileMistakes() {}
@@ -19,7 +19,7 @@ final class FileMistakes {
         return List.of(
                 new Mistake(
                         "hba-refuses",
-                        "somebody has the primary's pg_hba.conf refuse everybody, and replication breaks off",
+                        "the primary's pg_hba.conf rejects all connections, which breaks replication",
                         Expectation.noFailover(Duration.ZERO),
                         operator -> {
                             operator.editor().replace(hba(operator), REFUSED);
@@ -32,7 +32,7 @@ final class FileMistakes {
                         }),
                 new Mistake(
                         "settings-garbled",
-                        "somebody edits a standby's postgresql.auto.conf by hand, and gets it wrong",
+                        "a manual edit leaves a syntax error in a standby's postgresql.auto.conf",
                         Expectation.noFailover(Duration.ZERO),
                         operator -> {
                             operator.editor()
@@ -42,13 +42,13 @@ final class FileMistakes {
                         operator -> operator.editor().restore(operator.autoConf(operator.standby()))),
                 new Mistake(
                         "agent-conf-garbled",
-                        "somebody breaks a standby's agent.conf, and its agent dies",
+                        "a standby's agent.conf is made invalid, and its agent crashes",
                         Expectation.noFailover(Duration.ZERO),
                         operator -> garble(operator, operator.standby()),
                         operator -> operator.editor().restore(operator.folder().agentConf(operator.standby()))),
                 new Mistake(
                         "primary-agent-conf-garbled",
-                        "somebody breaks the primary's agent.conf, and its agent dies",
+                        "the primary's agent.conf is made invalid, and its agent crashes",
                         Expectation.failover(Expectation.Loss.UNRECEIVED, Duration.ZERO),
                         operator -> {
                             garble(operator, operator.primary());
@@ -57,7 +57,7 @@ final class FileMistakes {
                         operator -> operator.editor().restore(operator.folder().agentConf(operator.primary()))),
                 new Mistake(
                         "data-moved",
-                        "somebody moves a standby's data directory out of the way",
+                        "a standby's data directory is moved",
                         Expectation.noFailover(Duration.ZERO),
                         operator -> {
                             operator.editor().move(operator.data(operator.standby()), aside(operator));
@@ -65,7 +65,7 @@ final class FileMistakes {
                         operator -> operator.editor().move(aside(operator), operator.data(operator.standby()))),
                 new Mistake(
                         "data-opened",
-                        "somebody lets everybody read a standby's data directory, which PostgreSQL refuses",
+                        "a standby's data directory is made world-readable, which PostgreSQL rejects",
                         Expectation.noFailover(Duration.ZERO),
                         operator -> {
                             operator.editor().permit(operator.data(operator.standby()), "rwxr-xr-x");
@@ -74,7 +74,7 @@ final class FileMistakes {
                         operator -> operator.editor().permit(operator.data(operator.standby()), "rwx------")),
                 new Mistake(
                         "log-removed",
-                        "somebody makes room on a standby by emptying its pg_wal",
+                        "a standby's pg_wal is emptied to free disk space",
                         Expectation.noFailover(Duration.ZERO),
                         operator -> {
                             operator.editor()
@@ -84,7 +84,7 @@ final class FileMistakes {
                         }),
                 new Mistake(
                         "state-removed",
-                        "somebody removes what a standby's agent keeps, and then the primary dies",
+                        "the state files of a standby's agent are deleted, and then the primary crashes",
                         Expectation.failover(Expectation.Loss.NONE, Duration.ZERO),
                         operator -> {
                             operator.editor().removeFilesBelow(operator.folder().agentState(operator.standby()));

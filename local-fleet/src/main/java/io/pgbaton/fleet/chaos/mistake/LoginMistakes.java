@@ -4,8 +4,8 @@ import io.pgbaton.fleet.chaos.Expectation;
 import java.time.Duration;
 import java.util.List;
 
-/// Agents that find the door of their own server shut. Each is started anew while it is: an open session hides it.
-/// The fleet's own tools use the same role: what there is is looked at when the door is open again.
+/// Mistakes that lock agents out of their servers. Each agent is restarted during the lockout, because an open
+/// session would hide it. The fleet's tools use the same role, so the checks run after access is restored.
 final class LoginMistakes {
 
     private static final String ROLE = "ALTER ROLE pgbaton ";
@@ -14,21 +14,21 @@ final class LoginMistakes {
 
     static List<Mistake> all() {
         return List.of(
-                lockedOut("role-locked", "somebody takes the agents' role its right to log in", "NOLOGIN", "LOGIN"),
+                lockedOut("role-locked", "the agents' role is set to NOLOGIN", "NOLOGIN", "LOGIN"),
                 lockedOut(
                         "role-limited",
-                        "somebody limits the agents' role to no connection",
+                        "the connection limit of the agents' role is set to 0",
                         "NOSUPERUSER CONNECTION LIMIT 0",
                         "SUPERUSER CONNECTION LIMIT -1"),
                 new Mistake(
                         "password-changed",
-                        "somebody changes the password of the agents' role and tells nobody",
+                        "the password of the agents' role is changed without updating the agents",
                         Expectation.noFailover(Duration.ZERO),
                         operator -> whileShut(operator, ROLE + "PASSWORD 'another'", password(operator)),
                         operator -> operator.logins().rescue(password(operator))),
                 new Mistake(
                         "database-closed",
-                        "somebody closes the database that the agents connect to",
+                        "the agents' database is closed to connections",
                         Expectation.noFailover(Duration.ZERO),
                         operator -> {
                             operator.logins().closeDatabase();
@@ -38,7 +38,7 @@ final class LoginMistakes {
                         operator -> operator.logins().reopenDatabase()),
                 new Mistake(
                         "connections-used-up",
-                        "an application uses up every connection of the primary, and its agent dies",
+                        "an application exhausts the primary's connections, and its agent crashes",
                         Expectation.noFailover(Duration.ZERO),
                         operator -> {
                             operator.logins().useUpConnections(operator.primary());

@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;
 
-/// Sessions of others than the agents' role, for when that one cannot log in.
+/// Opens database sessions that work while the agents' role is locked out.
 final class Logins {
 
     private static final String RESCUER = "rescuer";
@@ -30,7 +30,7 @@ final class Logins {
         return testbed.fleet().secrets().superuser();
     }
 
-    /// A second superuser.
+    /// Creates a second superuser.
     void makeRescuer() {
         testbed.fleet()
                 .servers()
@@ -42,14 +42,14 @@ final class Logins {
                                 "CREATE ROLE " + RESCUER + " SUPERUSER LOGIN PASSWORD '" + password() + "'"));
     }
 
-    /// Runs `statement` as the second superuser on whoever is primary now.
+    /// Runs `statement` as the second superuser on the current primary.
     void rescue(String statement) {
         testbed.await(
                 "a primary on which to run " + statement.replace(password(), "…"),
                 () -> testbed.cluster().nodes().stream().anyMatch(node -> tryToRun(node, statement)));
     }
 
-    /// Lets clients into the agents' database again.
+    /// Allows connections to the agents' database again.
     void reopenDatabase() {
         allowDatabase(true);
     }
@@ -58,7 +58,7 @@ final class Logins {
         allowDatabase(false);
     }
 
-    /// From another database: nobody can close the one that he is in.
+    /// Connects to another database, because a session cannot disallow connections to its own.
     private void allowDatabase(boolean allowed) {
         testbed.fleet()
                 .servers()
@@ -68,7 +68,7 @@ final class Logins {
                         List.of("ALTER DATABASE postgres ALLOW_CONNECTIONS " + allowed));
     }
 
-    /// Opens idle sessions until the server takes no other.
+    /// Opens idle sessions until the server refuses one.
     void useUpConnections(NodePlan node) {
         for (int session = 0; session < MOST_CONNECTIONS; session++) {
             try {
@@ -77,7 +77,7 @@ final class Logins {
                 return;
             }
         }
-        throw new FleetException(node.label() + " takes more than " + MOST_CONNECTIONS + " connections");
+        throw new FleetException(node.label() + " accepts more than " + MOST_CONNECTIONS + " connections");
     }
 
     void freeConnections() {
@@ -85,7 +85,7 @@ final class Logins {
             try {
                 connection.close();
             } catch (SQLException e) {
-                // the server has closed it
+                // The server has already closed the connection.
             }
         }
         idle.clear();

@@ -3,8 +3,8 @@ package io.pgbaton.fleet.chaos.mistake;
 import io.pgbaton.fleet.chaos.Expectation;
 import java.util.function.Consumer;
 
-/// What somebody does by mistake, `made`, and how a person who has read the events puts it right, `undone`; what
-/// nobody has to put right is undone by nothing.
+/// An operator mistake: the `action` that causes it, and the `repair` that an operator performs after reading the
+/// events.
 record Mistake(
         String name,
         String title,
@@ -12,7 +12,7 @@ record Mistake(
         Consumer<OperatorTools> made,
         Consumer<OperatorTools> undone) {
 
-    /// One that pgbaton has to put right by itself.
+    /// Creates a mistake from which pgbaton must recover automatically.
     Mistake(String name, String title, Expectation expectation, Consumer<OperatorTools> made) {
         this(name, title, expectation, made, _ -> {});
     }

@@ -11,12 +11,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// Plays operators' mistakes. Each must end with one writable primary, and every other node streaming or named in an
-/// event that a person can act on; nothing may be told twice for one fact; and once the mistake is put right, the
-/// cluster is whole without anybody's help.
+/// Turns operator mistakes into scenarios. Each must end with one writable primary, and with every other node
+/// either streaming or explained by an actionable event. No event may be repeated for the same fact. After the
+/// mistake is repaired, the cluster must recover automatically.
 public final class MistakeScenarios {
 
-    /// That of the issue that asked for the suite.
+    /// The group number of these scenarios in the report.
     private static final int NUMBER = 14;
 
     private static final Duration CLIENT_PATIENCE = Duration.ofMillis(200);
@@ -54,10 +54,10 @@ public final class MistakeScenarios {
                 testbed.await(
                         "one primary, and every other node streaming or named in an event",
                         () -> isSettled(testbed, subscriber));
-                // a loop shows itself only in time
+                // An event loop becomes visible only after some time.
                 testbed.hold(Duration.ofSeconds(40), Duration.ofSeconds(15));
                 testbed.await(
-                        "one primary still, and every other node streaming or named",
+                        "one primary to remain, with every other node streaming or named in an event",
                         () -> isSettled(testbed, subscriber));
             } finally {
                 mistake.undone().accept(operator);
@@ -66,7 +66,7 @@ public final class MistakeScenarios {
             testbed.awaitWrites();
             List<String> repeated = subscriber.digest().repeated();
             if (!repeated.isEmpty()) {
-                throw new FleetException("told more than once for one fact: " + String.join("; ", repeated));
+                throw new FleetException("Events were repeated for the same fact: " + String.join("; ", repeated));
             }
         }
     }

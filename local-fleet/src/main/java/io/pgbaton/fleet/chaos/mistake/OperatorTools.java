@@ -21,7 +21,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/// What an operator has at hand on a cluster's hosts: psql, pg_ctl, kill, and pgbaton itself.
+/// The tools that an operator has on a cluster's hosts: psql, pg_ctl, kill and pgbaton.
 final class OperatorTools {
 
     private static final Duration PATIENCE = Duration.ofSeconds(60);
@@ -82,7 +82,7 @@ final class OperatorTools {
         server(node).stop(mode);
     }
 
-    /// An agent may have been quicker: then the server runs already, and the person reads that it does.
+    /// Restarts the server with pg_ctl. If the agent has already started it, notes the error from pg_ctl.
     void restart(NodePlan node) {
         stop(node, StopMode.FAST);
         try {
@@ -96,19 +96,19 @@ final class OperatorTools {
         processes(node).postmaster().ifPresent(Signal.HUP::sendTo);
     }
 
-    /// Ends the processes of a server whose titles hold `words`.
+    /// Kills the first server process whose title contains `text`.
     void kill(NodePlan node, String words) {
         Signal.KILL.sendTo(titled(node, words).getFirst());
     }
 
-    /// As `pg_terminate_backend` does.
+    /// Sends SIGTERM to the matching processes, as `pg_terminate_backend` does.
     void end(NodePlan node, String words) {
         titled(node, words).forEach(Signal.TERM::sendTo);
     }
 
     private List<Long> titled(NodePlan node, String words) {
         List<Long> found = processes(node).titled(words);
-        require(!found.isEmpty(), "no process of " + node.label() + " is titled " + words);
+        require(!found.isEmpty(), "No process of " + node.label() + " has a title that contains " + words);
         return found;
     }
 
@@ -116,7 +116,7 @@ final class OperatorTools {
         testbed.host(node).kill(FaultTarget.AGENT);
     }
 
-    /// One after the other, so that no two are away at once.
+    /// Kills the agents in turn, so that at most one is down at a time.
     void killEveryAgentOnce() {
         for (NodePlan node : testbed.cluster().nodes()) {
             killAgent(node);
@@ -124,18 +124,18 @@ final class OperatorTools {
         }
     }
 
-    /// What pgbaton makes of an order about one server.
+    /// Requests a service action for one server and waits for it to succeed.
     void order(NodePlan node, ServiceAction action) {
         FailoverApi service = new FailoverApi(testbed.fleet().login());
         RequestStatus asked = service.ask(node.cluster(), new Request.ServeNode(new NodeId(node.number()), action));
         testbed.await(
-                node.label() + " told to " + action.word(),
+                action.word() + " of " + node.label() + " to complete",
                 () -> service.status(asked).state() != RequestStatus.State.RUNNING);
         RequestStatus ended = service.status(asked);
         require(ended.state() == RequestStatus.State.DONE, action.word() + " of " + node.label() + ": " + ended);
     }
 
-    /// Runs one of PostgreSQL's programs as the server's user.
+    /// Runs a PostgreSQL executable as the server's OS user.
     void program(NodePlan node, String name, String... arguments) {
         SandboxDataDirectory server = server(node);
         List<String> words = new ArrayList<>(List.of(server.binaries().program(name)));
@@ -143,7 +143,7 @@ final class OperatorTools {
         ExternalCommand.run(PATIENCE, server.user().command(words));
     }
 
-    /// Runs the agent of `node` once more, with the file of the one that runs, and waits for its end.
+    /// Starts a second agent for `node` with the same configuration file, and waits for it to exit.
     ExternalCommand.Ended runAgent(NodePlan node) {
         BackgroundProgram agent = testbed.fleet().programs().agent(node);
         List<String> words = new ArrayList<>(List.of("env"));
@@ -153,7 +153,7 @@ final class OperatorTools {
     }
 
     void awaitDown(NodePlan node) {
-        testbed.await(node.label() + " down", () -> processes(node).all().isEmpty());
+        testbed.await(node.label() + " to stop", () -> processes(node).all().isEmpty());
     }
 
     void awaitTold(NodePlan node) {

@@ -9,7 +9,7 @@ import io.pgbaton.fleet.run.FaultTarget;
 import java.time.Duration;
 import java.util.List;
 
-/// Servers that are stopped, started or repaired past pgbaton.
+/// Mistakes that stop, start or repair servers without going through pgbaton.
 final class ServerMistakes {
 
     private ServerMistakes() {}
@@ -18,7 +18,7 @@ final class ServerMistakes {
         return List.of(
                 new Mistake(
                         "stopped-at-once",
-                        "somebody runs pg_ctl stop -m immediate on the primary",
+                        "pg_ctl stop -m immediate is run on the primary",
                         Expectation.failover(Expectation.Loss.NONE, Duration.ZERO),
                         operator -> {
                             operator.stop(operator.primary(), StopMode.IMMEDIATE);
@@ -26,12 +26,12 @@ final class ServerMistakes {
                         }),
                 new Mistake(
                         "restarted-past-us",
-                        "somebody restarts the primary with pg_ctl",
+                        "the primary is restarted with pg_ctl",
                         Expectation.atMostOneFailover(),
                         operator -> operator.restart(operator.primary())),
                 new Mistake(
                         "backend-killed",
-                        "somebody ends a client of the primary with kill -9",
+                        "a backend of the primary is killed with kill -9",
                         Expectation.failover(Expectation.Loss.NONE, Duration.ZERO),
                         operator -> {
                             operator.kill(operator.primary(), "postgres: app");
@@ -39,23 +39,23 @@ final class ServerMistakes {
                         }),
                 new Mistake(
                         "recovery-killed",
-                        "somebody ends the recovery of a standby with kill -9",
+                        "a standby's startup process is killed with kill -9",
                         Expectation.noFailover(Duration.ZERO),
                         operator -> operator.kill(operator.standby(), "startup")),
                 new Mistake(
                         "pid-file-removed",
-                        "somebody removes the primary's postmaster.pid, taking it for a left-over",
+                        "the primary's postmaster.pid is mistaken for a stale file and deleted",
                         Expectation.atMostOneFailover(),
                         operator -> operator.editor()
                                 .remove(operator.data(operator.primary()).resolve("postmaster.pid"))),
                 new Mistake(
                         "log-reset",
-                        "somebody runs pg_resetwal on a standby that was stopped",
+                        "pg_resetwal is run on a stopped standby",
                         Expectation.noFailover(Duration.ZERO),
                         ServerMistakes::resetLog),
                 new Mistake(
                         "second-agent",
-                        "somebody starts a second agent with a node's own file",
+                        "a second agent is started with the same configuration file",
                         Expectation.noFailover(Duration.ZERO),
                         operator -> {
                             NodePlan node = operator.primary();
@@ -64,7 +64,7 @@ final class ServerMistakes {
                         }),
                 new Mistake(
                         "server-frozen",
-                        "somebody stops a standby's postmaster with a debugger and forgets it",
+                        "a standby's postmaster is left suspended in a debugger",
                         Expectation.noFailover(Duration.ZERO),
                         operator -> operator.testbed().host(operator.standby()).hang(FaultTarget.POSTMASTER),
                         operator -> operator.testbed().host(operator.standby()).resume()));

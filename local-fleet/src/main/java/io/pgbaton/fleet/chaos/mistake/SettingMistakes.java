@@ -6,7 +6,7 @@ import io.pgbaton.fleet.postgres.StopMode;
 import java.time.Duration;
 import java.util.List;
 
-/// Settings that were meant for another server, or for another day.
+/// Mistakes in PostgreSQL settings.
 final class SettingMistakes {
 
     private SettingMistakes() {}
@@ -15,7 +15,7 @@ final class SettingMistakes {
         return List.of(
                 new Mistake(
                         "follows-itself",
-                        "somebody has a standby stream from itself",
+                        "a standby is configured to stream from itself",
                         Expectation.noFailover(Duration.ZERO),
                         operator -> operator.psql(
                                 operator.standby(),
@@ -23,26 +23,26 @@ final class SettingMistakes {
                                         + operator.standby().host() + " port="
                                         + operator.standby().postgresPort() + " user=pgbaton'",
                                 "SELECT pg_reload_conf()")),
-                atNextStart("hot-standby-off", "somebody switches hot_standby off on a standby", "hot_standby = off"),
+                atNextStart("hot-standby-off", "hot_standby is disabled on a standby", "hot_standby = off"),
                 atNextStart(
                         "connections-lowered",
-                        "somebody lowers max_connections of a standby below the primary's",
+                        "a standby's max_connections is set lower than the primary's",
                         "max_connections = 20"),
                 atNextStart(
                         "listens-elsewhere",
-                        "somebody has a standby listen on loopback alone",
+                        "a standby is configured to listen only on loopback",
                         "listen_addresses = '127.0.0.1'"),
                 atNextStart(
                         "memory-overcommitted",
-                        "somebody gives a standby more shared memory than its host has",
+                        "a standby's shared_buffers exceeds the memory of its host",
                         "shared_buffers = '2TB'"),
                 atNextStart(
                         "library-missing",
-                        "somebody preloads a library on a standby that is not installed there",
+                        "a standby preloads a library that is not installed",
                         "shared_preload_libraries = 'pg_no_such_library'"),
                 new Mistake(
                         "wal-level-minimal",
-                        "somebody sets wal_level to minimal on the primary and restarts it",
+                        "the primary is restarted with wal_level = minimal",
                         Expectation.atMostOneFailover(),
                         operator -> {
                             operator.psql(operator.primary(), "ALTER SYSTEM SET wal_level = 'minimal'");
@@ -51,7 +51,7 @@ final class SettingMistakes {
                         operator -> operator.editor().unset(operator.autoConf(operator.primary()), "wal_level")),
                 new Mistake(
                         "synchronous-to-nobody",
-                        "somebody has the primary's commits wait for a standby that does not exist",
+                        "commits on the primary wait for a synchronous standby that does not exist",
                         Expectation.noFailover(Duration.ZERO),
                         operator -> {
                             operator.psql(
@@ -68,7 +68,7 @@ final class SettingMistakes {
                         }));
     }
 
-    /// What a standby reads only when it starts, which it does at once.
+    /// Applies a setting that requires a restart to a standby, and stops the server so that its agent restarts it.
     private static Mistake atNextStart(String name, String title, String setting) {
         String parameter = setting.substring(0, setting.indexOf(' '));
         return new Mistake(

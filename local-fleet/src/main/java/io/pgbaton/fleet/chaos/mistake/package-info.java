@@ -1,4 +1,4 @@
-/// What operators do by mistake, and whether the events tell a person what is wrong.
+/// Scenarios of operator mistakes, which check that the cluster recovers and that events explain the problem.
 @NullMarked
 package io.pgbaton.fleet.chaos.mistake;
 

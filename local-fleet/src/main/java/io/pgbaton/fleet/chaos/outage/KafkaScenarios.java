@@ -58,8 +58,8 @@ final class KafkaScenarios {
         for (FleetComponent broker : run.testbed().brokers()) {
             broker.stop();
             broker.start();
-            run.poll(broker.name() + " has started", run.kafka()::haveBrokersStarted);
-            run.poll(broker.name() + " is in sync", run.kafka()::isFullyReplicated);
+            run.poll(broker.name() + " to start", run.kafka()::haveBrokersStarted);
+            run.poll(broker.name() + " to be in sync", run.kafka()::isFullyReplicated);
         }
         run.awaitKafkaLeases();
     }
@@ -79,12 +79,12 @@ final class KafkaScenarios {
             run.kill(run.testbed().brokerHosts());
             run.kafka().deleteData();
             run.testbed().brokers().forEach(FleetComponent::start);
-            run.poll("the empty brokers have started", run.kafka()::haveBrokersStarted);
-            run.poll("the ACLs are restored", run.kafka()::grantRights);
+            run.poll("the empty brokers to start", run.kafka()::haveBrokersStarted);
+            run.poll("the ACLs to be restored", run.kafka()::grantRights);
             long begin = System.nanoTime();
             restartedServices.forEach(FleetComponent::start);
             before.forEach((name, view) -> run.poll(
-                    "the new decision log has the term, primary, labels and pause of " + name,
+                    "the new decision log to have the term, primary, labels and pause of " + name,
                     () -> run.kafka()
                             .storedView(name)
                             .filter(stored -> isRestored(view, stored))
@@ -104,7 +104,7 @@ final class KafkaScenarios {
         run.failover().ask(labeled, new Request.LabelCluster(Map.of(LABEL, value), List.of()));
         run.failover().ask(paused, new Request.Pause("must survive the loss of Kafka's data", null));
         run.poll(
-                "the label and the pause are in the views",
+                "the label and the pause to appear in the views",
                 () -> value.equals(run.failover().view(labeled).labels().get(LABEL))
                         && run.failover().view(paused).policy().paused().isPresent());
         // lets the agents store the new views
@@ -128,9 +128,9 @@ final class KafkaScenarios {
         cluster.expect(Expectation.failover(Expectation.Loss.NONE, LEASE.plusSeconds(1)));
         run.fleet().host(cluster.primary()).kill(FaultTarget.POSTMASTER);
         cluster.testbed().awaitSuccessorOf(cluster.primary());
-        run.poll("the history database stores samples again", () -> history.samplesSince(restored) > 0);
+        run.poll("the history database to store samples again", () -> history.samplesSince(restored) > 0);
         run.poll(
-                "the history database has every event of the new log",
+                "the history database to have every event of the new log",
                 () -> history.missing().isEmpty());
     }
 }

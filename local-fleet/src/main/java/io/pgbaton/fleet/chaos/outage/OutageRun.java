@@ -63,13 +63,13 @@ public final class OutageRun implements AutoCloseable {
 
     /// Waits until the fleet can survive another fault, and acknowledges failovers as an operator would.
     void awaitHealthy() {
-        poll("every Kafka partition is in sync on every broker", kafka::isFullyReplicated);
+        poll("every Kafka partition to be in sync on every broker", kafka::isFullyReplicated);
         for (ServiceInstance service : fleet().plan().failovers()) {
-            poll(service.name() + " is ready", new ReadinessProbe(service, fleet().login())::holds);
+            poll(service.name() + " to become ready", new ReadinessProbe(service, fleet().login())::holds);
         }
         for (ClusterPlan cluster : fleet().plan().clusters()) {
             poll(
-                    "every standby of " + cluster.name() + " streams",
+                    "every standby of " + cluster.name() + " to stream",
                     () -> fleet().servers().isWhole(cluster));
             failover.rearm(cluster);
         }
@@ -146,7 +146,7 @@ public final class OutageRun implements AutoCloseable {
             Host primary = fleet().host(cluster.primary());
             long before = primary.kafkaLeaseEnd();
             poll(
-                    cluster.primary().label() + " renews its lease through Kafka",
+                    cluster.primary().label() + " to renew its lease through Kafka",
                     () -> primary.kafkaLeaseEnd() > before || cluster.hasPrimaryStopped());
         }
     }

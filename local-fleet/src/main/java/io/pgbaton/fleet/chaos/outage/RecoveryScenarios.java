@@ -71,7 +71,7 @@ final class RecoveryScenarios {
         killBackend(run, cluster.primary());
         NodePlan successor = testbed.awaitSuccessorOf(cluster.primary());
         run.poll(
-                "the old primary is an electable standby",
+                "the old primary to become an electable standby",
                 () -> run.failover().isArmed(testbed.cluster())
                         && run.fleet().servers().isWhole(testbed.cluster()));
         killBackend(run, successor);
@@ -85,7 +85,7 @@ final class RecoveryScenarios {
                 .findFirst()
                 .orElseThrow(() -> new FleetException(node.label() + " has no client backend")));
         run.testbed()
-                .await(node.label() + " crashes", () -> !server.postmaster().equals(postmaster));
+                .await(node.label() + " to crash", () -> !server.postmaster().equals(postmaster));
     }
 
     private static void forgetLag(OutageRun run) {
@@ -100,7 +100,7 @@ final class RecoveryScenarios {
         testbed.cuts().heal();
         run.hold(SERVICE_DOWNTIME);
         services.forEach(FleetComponent::start);
-        run.poll("the cluster halts or fails over", () -> halt(run, cluster).isPresent() || isWritable(cluster));
+        run.poll("the cluster to halt or fail over", () -> halt(run, cluster).isPresent() || isWritable(cluster));
         Phase.Halted halted = halt(run, cluster)
                 .orElseThrow(() -> new FleetException("A standby beyond maximum-lag was promoted without an operator"));
         checkInstructions(cluster, halted);
@@ -136,7 +136,7 @@ final class RecoveryScenarios {
             Objects.requireNonNull(boot.get(host)).run();
             run.hold(Duration.ofMillis(random.nextInt(MAX_BOOT_STAGGER_MILLIS)));
         }
-        run.poll("the brokers have started", run.kafka()::haveBrokersStarted);
+        run.poll("the brokers to start", run.kafka()::haveBrokersStarted);
         for (WatchedCluster cluster : run.clusters()) {
             if (recoversAutomatically(run, cluster) && lagging && cluster.equals(run.threeNodes())) {
                 checkMarker(run);
@@ -148,7 +148,7 @@ final class RecoveryScenarios {
     /// false.
     private static boolean recoversAutomatically(OutageRun run, WatchedCluster cluster) {
         run.poll(
-                cluster.name() + " accepts writes or halts",
+                cluster.name() + " to accept writes or halt",
                 () -> isWritable(cluster) || halt(run, cluster).isPresent());
         if (Deadline.in(OPERATOR_DELAY).await(() -> isWritable(cluster))) {
             return true;

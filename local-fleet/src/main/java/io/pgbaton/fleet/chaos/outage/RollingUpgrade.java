@@ -17,8 +17,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 
-/// A rolling upgrade as docs/installing.md describes it: the services first, then the agents in a seeded random order.
-/// Each cluster with a standby fails over once while it has both old and new agents.
+/// A rolling upgrade as described in docs/operations/upgrades.md: the services first, then the agents in a seeded
+/// random order. Each cluster with a standby fails over once while it has both old and new agents.
 final class RollingUpgrade {
 
     static final OutageScenario SCENARIO = new OutageScenario(
@@ -39,7 +39,7 @@ final class RollingUpgrade {
             service.stop();
             service.start();
             run.poll(
-                    instance.name() + " is ready",
+                    instance.name() + " to become ready",
                     new ReadinessProbe(instance, run.fleet().login())::holds);
         }
         run.hold(OBSERVATION);
@@ -71,12 +71,12 @@ final class RollingUpgrade {
         if (cluster.testbed().cluster().witnesses().contains(node)) {
             // a witness has no guard that could reload it
             host.guard().ifPresent(agent -> agent.send(Signal.TERM));
-            run.poll("the old agent of " + node.label() + " exits", () -> !host.guardRuns());
+            run.poll("the old agent of " + node.label() + " to exit", () -> !host.guardRuns());
             host.start();
         } else {
             host.reload();
             run.poll(
-                    "a new agent runs on " + node.label(),
+                    "a new agent on " + node.label(),
                     () -> host.agentRuns() && !host.agent().equals(old));
         }
         run.hold(OBSERVATION);
@@ -100,7 +100,7 @@ final class RollingUpgrade {
         ClusterPlan servers =
                 new ClusterPlan(cluster.name(), cluster.testbed().cluster().nodes(), List.of());
         run.poll(
-                "every standby of " + cluster.name() + " streams",
+                "every standby of " + cluster.name() + " to stream",
                 () -> run.fleet().servers().isWhole(servers));
         run.failover().rearm(servers);
     }

@@ -20,7 +20,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/// Kafka and the failover service: gone, frozen, confused.
+/// Scenarios in which Kafka or the failover service crashes, freezes or receives bad records.
 final class BusScenarios {
 
     private static final Duration LEASE = Duration.ofSeconds(3);
@@ -35,7 +35,7 @@ final class BusScenarios {
                 new Scenario(
                         12,
                         "kafka-gone",
-                        "all of Kafka is gone, and comes back",
+                        "all brokers are killed and restarted",
                         Expectation.noFailover(NO_GAP),
                         testbed -> {
                             testbed.brokers().forEach(FleetComponent::kill);
@@ -46,7 +46,7 @@ final class BusScenarios {
                 new Scenario(
                         13,
                         "kafka-gone-primary-dies",
-                        "Kafka is gone, the primary's host dies, Kafka comes back",
+                        "Kafka is down, the primary's host is lost, and Kafka restarts",
                         Expectation.failover(Expectation.Loss.UNRECEIVED, Duration.ZERO),
                         testbed -> {
                             testbed.brokers().forEach(FleetComponent::kill);
@@ -56,12 +56,12 @@ final class BusScenarios {
                             testbed.brokers().forEach(FleetComponent::start);
                             testbed.awaitSuccessorOf(testbed.primary());
                         }),
-                serviceKilled("service-killed-freezing", "while it freezes", BusScenarios::stopInElection),
-                serviceKilled("service-killed-promoting", "while it promotes", BusScenarios::stopInPromotion),
+                serviceKilled("service-killed-freezing", "during the freeze", BusScenarios::stopInElection),
+                serviceKilled("service-killed-promoting", "during the promotion", BusScenarios::stopInPromotion),
                 new Scenario(
                         17,
                         "service-zombie",
-                        "the failover service is frozen in mid-election and resumes later",
+                        "the failover service is frozen during an election and resumes later",
                         Expectation.failover(Expectation.Loss.NONE, Duration.ZERO),
                         testbed -> {
                             FleetComponent service = service(testbed);
@@ -79,7 +79,7 @@ final class BusScenarios {
                 new Scenario(
                         19,
                         "decisions-replayed",
-                        "every decision so far comes once more, promotions too",
+                        "all decisions, including promotions, are replayed",
                         Expectation.noFailover(NO_GAP),
                         testbed -> {
                             testbed.bus().replayDecisions();
@@ -88,19 +88,19 @@ final class BusScenarios {
                 new Scenario(
                         20,
                         "all-read-again",
-                        "service and agents start again and read every decision from the beginning",
+                        "the service and the agents restart and reread the decision log",
                         Expectation.noFailover(NO_GAP),
                         BusScenarios::readAgain),
                 new Scenario(
                         20,
                         "decisions-lost",
-                        "the decision log is emptied, the standbys' agents start again, the postmaster is killed",
+                        "the decision log is truncated, the standbys' agents restart, and the postmaster is killed",
                         Expectation.failover(Expectation.Loss.NONE, LEASE.plusSeconds(1)),
                         BusScenarios::logLost),
                 new Scenario(
                         22,
                         "poison",
-                        "garbage on every topic, then the postmaster is killed",
+                        "malformed records are written to every topic, then the postmaster is killed",
                         Expectation.failover(Expectation.Loss.NONE, LEASE.plusSeconds(1)),
                         testbed -> {
                             testbed.bus().poison();
@@ -111,7 +111,7 @@ final class BusScenarios {
                 new Scenario(
                         21,
                         "partitions-added",
-                        "every topic gets twice its partitions, then the postmaster is killed",
+                        "the partition count of every topic is doubled, then the postmaster is killed",
                         Expectation.failover(Expectation.Loss.NONE, LEASE.plusSeconds(1)),
                         testbed -> {
                             testbed.bus().doublePartitions();
@@ -121,11 +121,11 @@ final class BusScenarios {
                         }));
     }
 
-    /// These want three brokers: one of them is the leader of the decision log.
+    /// Returns the scenarios that require three brokers, one of which leads the decision log.
     static List<Scenario> ofThreeBrokers() {
         return List.of(
-                broker(14, "broker-killed", "the broker that leads the decision log is killed in mid-failover", false),
-                broker(15, "broker-stopped", "the broker that leads the decision log is frozen in mid-failover", true));
+                broker(14, "broker-killed", "the broker that leads the decision log is killed during a failover", false),
+                broker(15, "broker-stopped", "the broker that leads the decision log is frozen during a failover", true));
     }
 
     private static Scenario broker(int number, String name, String title, boolean freeze) {
@@ -148,7 +148,7 @@ final class BusScenarios {
         return new Scenario(
                 16,
                 name,
-                "the failover service is killed " + when + ", and started again",
+                "the failover service is killed " + when + " and restarted",
                 Expectation.failover(Expectation.Loss.NONE, Duration.ZERO),
                 testbed -> {
                     FleetComponent service = service(testbed);
@@ -161,15 +161,15 @@ final class BusScenarios {
                 });
     }
 
-    /// These want a second failover service: nobody starts the first one again.
+    /// Returns the scenarios that require a second failover service, because the first one stays down.
     static List<Scenario> ofTwoServices() {
         return List.of(
-                serviceReplaced("service-killed-freezing-other", "while it freezes", BusScenarios::stopInElection),
-                serviceReplaced("service-killed-promoting-other", "while it promotes", BusScenarios::stopInPromotion),
+                serviceReplaced("service-killed-freezing-other", "during the freeze", BusScenarios::stopInElection),
+                serviceReplaced("service-killed-promoting-other", "during the promotion", BusScenarios::stopInPromotion),
                 new Scenario(
                         18,
                         "two-owners",
-                        "the failover service is frozen in mid-election, another one decides, both are awake again",
+                        "the failover service is frozen during an election, another takes over, and the first resumes",
                         Expectation.failover(Expectation.Loss.NONE, Duration.ZERO),
                         BusScenarios::twoOwners));
     }
@@ -188,7 +188,7 @@ final class BusScenarios {
         return new Scenario(
                 16,
                 name,
-                "the failover service is killed " + when + ", and another one goes on",
+                "the failover service is killed " + when + ", and another takes over",
                 Expectation.failover(Expectation.Loss.NONE, Duration.ZERO),
                 testbed -> {
                     FleetComponent deciding = service(testbed);
@@ -199,7 +199,7 @@ final class BusScenarios {
                 });
     }
 
-    /// An election that goes no further: no standby hears of it.
+    /// Starts an election that cannot proceed, because the standbys are cut off from Kafka.
     private static void stopInElection(Testbed testbed) {
         testbed.bus().awaitPhase(Phase.Freezing.class, () -> {
             testbed.standbys().forEach(node -> testbed.cuts().between(testbed.netHost(node), testbed.brokerHosts()));
@@ -214,7 +214,7 @@ final class BusScenarios {
                         () -> testbed.host(testbed.primary()).kill(FaultTarget.POSTMASTER));
     }
 
-    /// Each in turn, so that nobody has a reason to fail over.
+    /// Restarts the service before the agents, so that no failover is triggered.
     private static void readAgain(Testbed testbed) {
         FleetComponent service = service(testbed);
         service.kill();
@@ -222,8 +222,9 @@ final class BusScenarios {
         restartStandbysAgents(testbed);
     }
 
-    /// On a slow machine a start takes longer than the quiet time. An old primary that is back before the others
-    /// can answer is rightly chosen again, and the scene would have shown nothing.
+    /// Restarts the standbys' agents and waits until they have caught up, which can take longer than the settle
+    /// time on a slow machine. Otherwise the old primary could restart first and be reelected, and the scenario
+    /// would be inconclusive.
     private static void restartStandbysAgents(Testbed testbed) {
         Map<NodePlan, Long> before = new HashMap<>();
         testbed.standbys().forEach(node -> {
@@ -232,7 +233,7 @@ final class BusScenarios {
             testbed.host(node).start();
         });
         before.forEach((node, times) -> testbed.await(
-                "the agent of " + node.label() + " to have read the decision log",
+                "the agent of " + node.label() + " to read the decision log",
                 () -> timesCaughtUp(testbed, node) > times));
         testbed.hold(Duration.ofSeconds(30), QUIET);
     }
@@ -242,11 +243,11 @@ final class BusScenarios {
             return log.filter(line -> line.contains("the decision log is read to its end"))
                     .count();
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot read the log of " + node.label(), e);
+            throw new UncheckedIOException("Cannot read the agent log of " + node.label(), e);
         }
     }
 
-    /// O5: who begins with an empty log asks for the view, and can take over only then.
+    /// An agent that starts with an empty decision log must request the view before it can take over (rule O5).
     private static void logLost(Testbed testbed) {
         testbed.bus().truncateDecisions();
         restartStandbysAgents(testbed);

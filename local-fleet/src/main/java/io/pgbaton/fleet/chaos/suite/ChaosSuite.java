@@ -20,16 +20,19 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Plays scenarios one after the other on a fleet that stays up, as long as it becomes whole after each; otherwise the
-/// next one gets a new fleet.
+/// Runs scenarios in sequence on one fleet. If the fleet does not recover after a scenario, the next one gets a new
+/// fleet.
 public final class ChaosSuite {
 
     private final ConsoleOutput terminal;
     private final Options options;
 
-    /// How to play. `shortened` lets less time pass wherever only time has to; `agentSettings` are lines of
-    /// every agent's configuration; the logs of a fleet that failed or was late are copied to `logs`; `secured`
-    /// fleets are as real ones are.
+    /// Options of a run.
+    ///
+    /// @param shortened whether to shorten idle waits
+    /// @param agentSettings lines to add to every agent's configuration
+    /// @param logs where to copy the log files if a scenario fails or misses a time target
+    /// @param secured whether to use production security settings
     public record Options(boolean shortened, String agentSettings, Optional<Path> logs, boolean secured) {}
 
     public ChaosSuite(ConsoleOutput terminal, Options options) {
@@ -37,7 +40,7 @@ public final class ChaosSuite {
         this.options = options;
     }
 
-    /// Every scenario, in the order they are played.
+    /// Returns all scenarios in execution order.
     public static List<Scenario> scenarios() {
         return Stream.of(
                         ServerScenarios.all(),
@@ -54,13 +57,13 @@ public final class ChaosSuite {
                 .toList();
     }
 
-    /// The scenarios that `names` name; all of them when it is empty.
+    /// Returns the scenarios with the given names, or all if `names` is empty.
     public static List<Scenario> named(List<String> names) {
         List<String> known = scenarios().stream().map(Scenario::name).toList();
         for (String name : names) {
             if (!known.contains(name)) {
                 throw new FleetException(
-                        "there is no scenario " + name + ": the scenarios are " + String.join(", ", known));
+                        "Unknown scenario " + name + ". Available scenarios: " + String.join(", ", known));
             }
         }
         return scenarios().stream()
@@ -68,7 +71,7 @@ public final class ChaosSuite {
                 .toList();
     }
 
-    /// Plays each scenario `repeat` times and tells each outcome as it comes.
+    /// Runs each scenario `repeat` times and passes each result to `listener`.
     public void play(List<Scenario> scenarios, int repeat, Consumer<ScenarioResult> audience) {
         HostFleet.visit((network, root) -> play(network, root, repeated(scenarios, repeat), audience));
     }

@@ -9,8 +9,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// Wall clocks that jump. They are played on a fleet in which every host has a clock of its own: leases and deadlines
-/// go by monotonic clocks, and ages by who reads them.
+/// Scenarios with wall clock jumps, on a fleet in which every host has a separate clock. Leases and deadlines use
+/// monotonic clocks, and ages use the reader's clock, so jumps must have no effect.
 final class ClockScenarios {
 
     private static final Duration HOUR = Duration.ofHours(1);
@@ -23,7 +23,7 @@ final class ClockScenarios {
                 new Scenario(
                         23,
                         "clocks-jump",
-                        "one after the other, the clocks of servers, brokers and services jump by an hour",
+                        "the clocks of servers, brokers and services jump by an hour, one at a time",
                         Expectation.noFailover(Duration.ofSeconds(1)),
                         testbed -> {
                             jumpInTurn(testbed, HOUR);
@@ -48,7 +48,7 @@ final class ClockScenarios {
                         }));
     }
 
-    /// The primary's first, then a standby's, a broker's, a service's, until all are wrong alike.
+    /// Shifts the clocks one at a time: the primary, the standbys, the brokers, then the services.
     private static void jumpInTurn(Testbed testbed, Duration wrong) {
         Stream<NetworkHost> nodes = Stream.concat(Stream.of(testbed.primary()), testbed.standbys().stream())
                 .map(testbed::netHost);

@@ -8,10 +8,10 @@ import io.pgbaton.fleet.folder.Secrets;
 import java.time.Duration;
 import java.util.List;
 
-/// Disks that fill up or break. They are played on a fleet in which every node has a disk of its own.
+/// Scenarios with full or failing disks, on a fleet in which every node has a dedicated disk.
 final class DiskScenarios {
 
-    /// Log segments that a server may still have in reserve, and more.
+    /// More than the number of WAL segments that a server may have preallocated.
     private static final int MOST_SEGMENTS = 40;
 
     private DiskScenarios() {}
@@ -21,7 +21,7 @@ final class DiskScenarios {
                 new Scenario(
                         6,
                         "disk-full",
-                        "the primary's disk has no room for its log",
+                        "the primary's disk has no space left for WAL",
                         Expectation.failover(Expectation.Loss.NONE, Duration.ZERO),
                         testbed -> {
                             testbed.disk().fill();
@@ -32,7 +32,7 @@ final class DiskScenarios {
                 new Scenario(
                         6,
                         "disk-read-only",
-                        "the primary's file system turns read-only",
+                        "the primary's file system becomes read-only",
                         Expectation.failover(Expectation.Loss.UNRECEIVED, Duration.ZERO),
                         testbed -> {
                             testbed.disk().turnReadOnly();
@@ -45,18 +45,18 @@ final class DiskScenarios {
                         }));
     }
 
-    /// Begins one segment after the other until there is no room for another.
+    /// Switches WAL segments until the disk has no space for another.
     private static void useUpLog(Testbed testbed) {
         for (int segment = 0; segment < MOST_SEGMENTS; segment++) {
             try {
                 testbed.fleet().servers().execute(testbed.primary(), Secrets.APP, List.of("SELECT pg_switch_wal()"));
                 testbed.hold(Duration.ofMillis(50), Duration.ofMillis(50));
             } catch (FleetException e) {
-                // this is the one that found no room
+                // The disk is full.
                 return;
             }
         }
         throw new FleetException(
-                "the disk is full, and " + testbed.primary().label() + " still finds room for its log");
+                "The disk is full, but " + testbed.primary().label() + " can still write WAL");
     }
 }

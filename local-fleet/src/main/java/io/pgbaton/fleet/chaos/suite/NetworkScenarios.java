@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Cables that are cut, in whole or in part, and lines that lose packets.
+/// Scenarios with full or partial network partitions, latency and packet loss.
 final class NetworkScenarios {
 
     private static final Duration LEASE = Duration.ofSeconds(3);
@@ -21,7 +21,7 @@ final class NetworkScenarios {
                 new Scenario(
                         7,
                         "primary-isolated",
-                        "the primary's host is cut off, then healed",
+                        "the primary's host is isolated and then reconnected",
                         Expectation.failover(Expectation.Loss.UNRECEIVED, LEASE.plusSeconds(1))
                                 .backWithin(Duration.ofSeconds(15)),
                         testbed -> {
@@ -51,12 +51,12 @@ final class NetworkScenarios {
                             testbed.cuts().between(testbed.netHost(testbed.primary()), others);
                             testbed.hold(Duration.ofSeconds(60), Duration.ofSeconds(10));
                         }),
-                asymmetric("primary-unheard", "nobody hears the primary's host, which hears everybody", true),
-                asymmetric("primary-deaf", "the primary's host hears nobody, everybody hears it", false),
+                asymmetric("primary-unheard", "all packets from the primary's host are dropped", true),
+                asymmetric("primary-deaf", "all packets to the primary's host are dropped", false),
                 new Scenario(
                         11,
                         "slow-and-lossy",
-                        "everything takes 200 ms longer, 10 % of all packets are lost",
+                        "the network adds 200 ms of latency and loses 10 % of packets",
                         Expectation.noFailover(Duration.ZERO),
                         Duration.ofSeconds(4),
                         testbed -> {
@@ -70,7 +70,7 @@ final class NetworkScenarios {
                 new Scenario(
                         11,
                         "flapping",
-                        "the primary's cable flaps twenty times",
+                        "the primary's network link flaps 20 times",
                         Expectation.atMostOneFailover(),
                         NetworkScenarios::flap));
     }
@@ -92,7 +92,7 @@ final class NetworkScenarios {
         });
     }
 
-    /// Up and down, each too short for a lease to end.
+    /// Each outage is shorter than the lease.
     private static void flap(Testbed testbed) {
         for (int flap = 0; flap < 20; flap++) {
             testbed.cuts().isolate(testbed.netHost(testbed.primary()));

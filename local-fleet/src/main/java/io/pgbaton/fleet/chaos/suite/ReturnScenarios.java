@@ -21,7 +21,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
-/// Hosts that come back: at a bad moment, without what they need, or as somebody else.
+/// Scenarios in which a host returns during an election, without its WAL, or with another cluster's data.
 final class ReturnScenarios {
 
     private static final Duration ANSWER = Duration.ofSeconds(5);
@@ -33,7 +33,7 @@ final class ReturnScenarios {
                 new Scenario(
                         26,
                         "primary-returns",
-                        "the dead primary's host returns while the election runs",
+                        "the failed primary's host returns during the election",
                         Expectation.atMostOneFailover(),
                         testbed -> {
                             testbed.bus().awaitPhase(Phase.Freezing.class, () -> testbed.powerOff(testbed.primary()));
@@ -43,7 +43,7 @@ final class ReturnScenarios {
                 new Scenario(
                         28,
                         "rewind-impossible",
-                        "the dead primary's host returns without its log: no rewind is possible",
+                        "the failed primary's host returns without its WAL, so it cannot be rewound",
                         Expectation.failover(Expectation.Loss.UNRECEIVED, Duration.ofSeconds(4)),
                         testbed -> {
                             testbed.powerOff(testbed.primary());
@@ -84,15 +84,16 @@ final class ReturnScenarios {
         testbed.powerOn(standby);
         cloneAgain(testbed, standby);
         if (joined) {
-            throw new FleetException(standby.label() + " streams, with the data of another cluster");
+            throw new FleetException(standby.label() + " is streaming although it has the data of another cluster");
         }
         testbed.awaitWhole();
     }
 
-    /// Asks until it is taken up: the service may not have heard yet that the data directory is empty.
+    /// Retries until the request is accepted. The service rejects it until it learns that the data directory is
+    /// empty.
     private static void cloneAgain(Testbed testbed, NodePlan standby) {
         FailoverApi service = new FailoverApi(testbed.fleet().login());
-        testbed.await("the order to clone " + standby.label() + " taken up", () -> {
+        testbed.await("the request to clone " + standby.label() + " to be accepted", () -> {
             RequestStatus asked =
                     service.ask(standby.cluster(), new Request.CloneStandby(new NodeId(standby.number())));
             return Deadline.in(ANSWER).await(() -> isAnswered(service.status(asked)))
@@ -100,7 +101,7 @@ final class ReturnScenarios {
         });
     }
 
-    /// The first step says that it was asked, the next one what came of it.
+    /// The first step records the request, and the second its outcome.
     private static boolean isAnswered(RequestStatus status) {
         return status.state() != RequestStatus.State.RUNNING || status.steps().size() > 1;
     }

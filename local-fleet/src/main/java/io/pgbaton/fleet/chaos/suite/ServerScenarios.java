@@ -14,7 +14,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/// Servers, agents and hosts that die or freeze.
+/// Scenarios in which servers, agents and hosts crash or freeze.
 final class ServerScenarios {
 
     private static final Duration LEASE = Duration.ofSeconds(3);
@@ -38,7 +38,7 @@ final class ServerScenarios {
                 new Scenario(
                         2,
                         "host-gone",
-                        "the primary's host loses its power",
+                        "the primary's host loses power",
                         Expectation.failover(Expectation.Loss.UNRECEIVED, LEASE.plusSeconds(1)),
                         testbed -> {
                             testbed.powerOff(testbed.primary());
@@ -66,8 +66,8 @@ final class ServerScenarios {
                 new Scenario(
                         27,
                         "two-hosts-gone",
-                        "the primary's and a standby's host lose their power together",
-                        // one promise of three does not rule out a majority for the old primary
+                        "the hosts of the primary and a standby lose power together",
+                        // One promise out of three does not rule out a majority for the old primary.
                         Expectation.failover(
                                 Expectation.Loss.UNRECEIVED,
                                 LEASE.plus(LEASE_GRACE).plusSeconds(1)),
@@ -79,7 +79,7 @@ final class ServerScenarios {
                 new Scenario(
                         27,
                         "candidate-gone",
-                        "the candidate's host loses its power while it is promoted",
+                        "the candidate's host loses power during its promotion",
                         new Expectation(
                                 Expectation.Handovers.ANY, Expectation.Loss.UNRECEIVED, Duration.ZERO, Duration.ZERO),
                         ServerScenarios::candidateGone));
@@ -93,17 +93,17 @@ final class ServerScenarios {
                 });
     }
 
-    /// V2. Until the next agent has renewed the lease, or it is given up, the scene has shown nothing.
+    /// Tests rule V2. The scenario is conclusive only after the new agent has renewed or released the lease.
     private static void agentKilled(Testbed testbed) {
         Host host = testbed.host(testbed.primary());
         Optional<ProcessId> killed = host.agent();
         host.kill(FaultTarget.AGENT);
         long begin = System.nanoTime();
-        testbed.await("another agent", () -> host.agentRuns() && !host.agent().equals(killed));
+        testbed.await("a new agent", () -> host.agentRuns() && !host.agent().equals(killed));
         long left = leaseEnd(testbed);
-        testbed.await("the lease to be renewed, or given up", () -> leaseEnd(testbed) != left);
+        testbed.await("the lease to be renewed or released", () -> leaseEnd(testbed) != left);
         if (leaseEnd(testbed) > left) {
-            testbed.note("its lease is renewed again after " + (System.nanoTime() - begin) / 1_000_000 + " ms");
+            testbed.note("the lease was renewed after " + (System.nanoTime() - begin) / 1_000_000 + " ms");
         }
         testbed.hold(Duration.ofSeconds(30), Duration.ofSeconds(8));
     }
@@ -112,7 +112,7 @@ final class ServerScenarios {
         return testbed.host(testbed.primary()).kafkaLeaseEnd();
     }
 
-    /// Whoever is named in the view that promotes goes; the last node takes over.
+    /// Powers off the node that is being promoted, so that the last node takes over.
     private static void candidateGone(Testbed testbed) {
         var promoting = testbed.bus().awaitPhase(Phase.Promoting.class, () -> testbed.powerOff(testbed.primary()));
         NodePlan candidate = testbed.standbys().stream()

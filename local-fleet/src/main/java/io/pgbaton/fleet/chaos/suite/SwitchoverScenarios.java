@@ -20,15 +20,15 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/// A switchover that somebody asked for on the command line, of which one step is made to fail. Whatever fails, one
-/// primary must accept writes before anything is mended, and the console must have said what came of it: done when
-/// another node is primary, failed and why when it is the one from before.
+/// Scenarios in which one step of a switchover requested on the CLI fails. In every case, one primary must accept
+/// writes before the fault is removed, and the CLI must report the actual outcome: success if another node is
+/// primary, and failure with a reason if the primary is unchanged.
 public final class SwitchoverScenarios {
 
-    /// The longest stop of a primary, and what follows it. A service that is alone has to start, too.
+    /// Covers the slowest shutdown of a primary, the remaining steps, and the restart of a single failover service.
     private static final Duration LONGEST_GAP = Duration.ofSeconds(20);
 
-    /// The console gives up by itself before.
+    /// Longer than the CLI's own timeout.
     private static final Duration PATIENCE = Duration.ofMinutes(2);
 
     private static final Duration A_WHILE = Duration.ofSeconds(2);
@@ -38,14 +38,14 @@ public final class SwitchoverScenarios {
 
     private SwitchoverScenarios() {}
 
-    /// In the order of the steps they strike at.
+    /// Returns the scenarios in the order of the steps that they interrupt.
     public static List<Scenario> all() {
         return Stream.of(ofPoolers(), whileStopping(), whileElecting(), whilePromoting(), afterwards())
                 .flatMap(List::stream)
                 .toList();
     }
 
-    /// These want PgBouncer on this machine.
+    /// Returns the scenarios that require PgBouncer.
     static List<Scenario> ofPoolers() {
         return List.of(
                 scenario(
@@ -59,11 +59,11 @@ public final class SwitchoverScenarios {
                                 client.commit();
                             } catch (SQLException e) {
                                 throw new FleetException(
-                                        "what was open in PgBouncer is broken off: " + e.getMessage(), e);
+                                        "The open transaction in PgBouncer was aborted: " + e.getMessage(), e);
                             }
                         }),
-                pooler("pooler-killed", "PgBouncer is killed as it begins", PgBouncer::kill),
-                pooler("pooler-frozen", "PgBouncer is frozen as it begins", PgBouncer::hang));
+                pooler("pooler-killed", "PgBouncer is killed at the start", PgBouncer::kill),
+                pooler("pooler-frozen", "PgBouncer is frozen at the start", PgBouncer::hang));
     }
 
     private static List<Scenario> whileStopping() {
@@ -91,7 +91,7 @@ public final class SwitchoverScenarios {
                 gone(
                         SwitchoverStep.STOPPING,
                         "host-gone",
-                        "the primary's host loses its power",
+                        "the primary's host loses power",
                         testbed -> testbed.powerOff(testbed.primary())),
                 gone(
                         SwitchoverStep.STOPPING,
@@ -101,19 +101,19 @@ public final class SwitchoverScenarios {
                 struck(
                         SwitchoverStep.STOPPING,
                         "target-gone",
-                        "the target's host loses its power",
+                        "the target's host loses power",
                         testbed -> testbed.powerOff(SwitchoverStep.target(testbed))),
                 struck(
                         SwitchoverStep.STOPPING,
                         "service-killed",
-                        "the failover service is killed, and starts again",
+                        "the failover service is killed and restarted",
                         SwitchoverScenarios::restartService),
                 struck(
                         SwitchoverStep.STOPPING,
                         "kafka-gone",
-                        "Kafka is gone, and comes back",
+                        "Kafka is killed and restarted",
                         SwitchoverScenarios::restartKafka),
-                scenario("stopping-console-killed", "the console is killed", Expectation.Handovers.ONE, testbed -> {
+                scenario("stopping-console-killed", "the CLI is killed", Expectation.Handovers.ONE, testbed -> {
                     AtomicReference<CliProcess> console = new AtomicReference<>();
                     SwitchoverStep.STOPPING.strike(
                             testbed,
@@ -133,22 +133,22 @@ public final class SwitchoverScenarios {
                 struck(
                         SwitchoverStep.ELECTING,
                         "target-gone",
-                        "the target's host loses its power",
+                        "the target's host loses power",
                         testbed -> testbed.powerOff(SwitchoverStep.target(testbed))),
                 gone(
                         SwitchoverStep.ELECTING,
                         "old-primary-gone",
-                        "the old primary's host loses its power",
+                        "the old primary's host loses power",
                         testbed -> testbed.powerOff(testbed.primary())),
                 struck(
                         SwitchoverStep.ELECTING,
                         "service-killed",
-                        "the failover service is killed, and starts again",
+                        "the failover service is killed and restarted",
                         SwitchoverScenarios::restartService),
                 struck(
                         SwitchoverStep.ELECTING,
                         "kafka-gone",
-                        "Kafka is gone, and comes back",
+                        "Kafka is killed and restarted",
                         SwitchoverScenarios::restartKafka));
     }
 
@@ -167,22 +167,22 @@ public final class SwitchoverScenarios {
                 gone(
                         SwitchoverStep.PROMOTING,
                         "target-gone",
-                        "the target's host loses its power",
+                        "the target's host loses power",
                         testbed -> testbed.powerOff(SwitchoverStep.target(testbed))),
                 struck(
                         SwitchoverStep.PROMOTING,
                         "sibling-gone",
-                        "the other standby's host loses its power",
+                        "the other standby's host loses power",
                         testbed -> testbed.powerOff(SwitchoverStep.sibling(testbed))),
                 struck(
                         SwitchoverStep.PROMOTING,
                         "service-killed",
-                        "the failover service is killed, and starts again",
+                        "the failover service is killed and restarted",
                         SwitchoverScenarios::restartService),
                 struck(
                         SwitchoverStep.PROMOTING,
                         "kafka-gone",
-                        "Kafka is gone, and comes back",
+                        "Kafka is killed and restarted",
                         SwitchoverScenarios::restartKafka));
     }
 
@@ -198,7 +198,7 @@ public final class SwitchoverScenarios {
         return struck(when, name, title, Expectation.Loss.NONE, blow);
     }
 
-    /// What no standby had received is lost with its host.
+    /// Allows the loss of rows that no standby had received when the host failed.
     private static Scenario gone(SwitchoverStep when, String name, String title, Consumer<Testbed> blow) {
         return struck(when, name, title, Expectation.Loss.UNRECEIVED, blow);
     }
@@ -262,7 +262,7 @@ public final class SwitchoverScenarios {
         part.start();
     }
 
-    /// What the console said is compared with what there is, while the fault is still there.
+    /// Compares the CLI's exit status with the cluster's state while the fault is still active.
     private static void judge(Testbed testbed, CliProcess console) {
         CliProcess.Ended ended = console.awaitEnd(PATIENCE);
         testbed.note(ended.toString());
@@ -274,9 +274,9 @@ public final class SwitchoverScenarios {
             default -> false;
         };
         if (!said) {
-            throw new FleetException("the console says \"" + ended + "\", and "
-                    + testbed.currentPrimary().label() + " is primary, "
-                    + testbed.primary().label() + " was before");
+            throw new FleetException("The CLI reported \"" + ended + "\", but the primary is "
+                    + testbed.currentPrimary().label() + " and was "
+                    + testbed.primary().label());
         }
     }
 }

@@ -6,16 +6,17 @@ import io.pgbaton.fleet.plan.NodePlan;
 import io.pgbaton.fleet.run.FaultTarget;
 import java.util.function.Consumer;
 
-/// A step of a switchover at which something can be made to fail. A step lasts a tenth of a second, so the other
-/// standby, which is neither to stop nor to be promoted, holds it up until the blow has fallen.
+/// A switchover step at which a fault can be injected. A step lasts about 100 ms, so the uninvolved standby is used
+/// to stall it until the fault has been injected.
 enum SwitchoverStep {
-    /// The primary is shutting down, and waits for the last standby to have its log.
+    /// The primary is shutting down and waits for the last standby to receive its WAL.
     STOPPING(Phase.Stopping.class),
-    /// The primary has given its term up, and the failover service waits for what the last standby has.
+    /// The primary has released its term, and the failover service waits for the last standby's position.
     ELECTING(Phase.Freezing.class),
-    /// The target has its order. Nothing holds it up: the blow comes as soon as the order stands in the log.
+    /// The promotion has been decided. This step cannot be stalled, so the fault is injected as soon as the
+    /// decision is in the decision log.
     PROMOTING(Phase.Promoting.class),
-    /// The role has changed, and the old primary is on its way back.
+    /// The new primary is active, and the old primary is rejoining.
     RETURNING(Phase.Steady.class);
 
     private final Class<? extends Phase> phase;
@@ -24,7 +25,7 @@ enum SwitchoverStep {
         this.phase = phase;
     }
 
-    /// Runs `begin`, and `blow` at this moment.
+    /// Runs `begin`, and injects `fault` when the switchover reaches this step.
     void strike(Testbed testbed, Runnable begin, Consumer<Testbed> blow) {
         hold(testbed);
         try {
@@ -46,7 +47,7 @@ enum SwitchoverStep {
 
     private void reach(Testbed testbed) {
         if (this == STOPPING) {
-            testbed.await("the primary shutting down", () -> !testbed.accepts(testbed.primary()));
+            testbed.await("the primary to begin its shutdown", () -> !testbed.accepts(testbed.primary()));
         }
     }
 
@@ -58,12 +59,12 @@ enum SwitchoverStep {
         }
     }
 
-    /// The standby that a switchover is asked for.
+    /// Returns the standby to promote.
     static NodePlan target(Testbed testbed) {
         return testbed.standbys().getFirst();
     }
 
-    /// The standby that only follows.
+    /// Returns the other standby.
     static NodePlan sibling(Testbed testbed) {
         return testbed.standbys().getLast();
     }

@@ -1,4 +1,5 @@
-/// The scenarios of `./bench chaos`, a file for each kind of thing that breaks, and the suite that plays them.
+/// The scenarios of `./bench chaos`, grouped by the kind of fault, and the suites that run them: single faults,
+/// operator mistakes and correlated outages.
 @NullMarked
 package io.pgbaton.fleet.chaos.suite;
 
