@@ -2,7 +2,7 @@ package io.pgbaton.notifier.deliverylog;
 
 import java.sql.SQLException;
 
-/// The history database does not answer. Never a reason to stop delivering.
+/// Thrown when a query on the history database fails. Deliveries continue regardless.
 public final class LogUnavailable extends Exception {
 
     private static final long serialVersionUID = 1L;
@@ -11,7 +11,7 @@ public final class LogUnavailable extends Exception {
         super(firstLine(cause), cause);
     }
 
-    /// True when the database is there and does not take the row (SQL states 22 and 23): no reason to call it away.
+    /// Whether the database is available but rejected the row (SQLSTATE classes 22 and 23).
     public boolean isRefusal() {
         return getCause() instanceof SQLException e
                 && e.getSQLState() != null
@@ -20,6 +20,6 @@ public final class LogUnavailable extends Exception {
 
     private static String firstLine(Exception cause) {
         String message = cause.getMessage() == null ? cause.getClass().getSimpleName() : cause.getMessage();
-        return message.lines().findFirst().orElse("no reason given");
+        return message.lines().findFirst().orElse("unknown error");
     }
 }

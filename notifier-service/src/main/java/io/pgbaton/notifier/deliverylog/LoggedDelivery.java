@@ -9,14 +9,14 @@ import org.jspecify.annotations.Nullable;
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record LoggedDelivery(String id, About about, Addressed addressed, State state, List<Tried> attempts) {
 
-    /// `incident` is the id of what it is about, `turn` what the event does to it.
+    /// `incident` is the ID of the related incident and `turn` is the transition that the event caused.
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
     public record About(
             String event, String kind, String cluster, String severity, Instant at, String incident, String turn) {}
 
     public record Addressed(String subscription, String kind, String target) {}
 
-    /// `state` is pending, delivered, dead or withheld; `due` is when a pending one is tried next.
+    /// `state` is pending, delivered, dead or withheld. `due` is the time of a pending delivery's next attempt.
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
     public record State(
             String state,

@@ -13,10 +13,10 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Writes down how deliveries ended, as many as there are at a time, so that thousands can end in a second.
+/// Writes delivery outcomes to the delivery log in batches, so that thousands can complete per second.
 ///
-/// Who delivers waits for room, and not for ever: while the database cannot keep up nothing is let go, the service
-/// takes no new events in, and it says so.
+/// Callers wait a limited time for buffer space. If the database cannot keep up, no outcome is dropped; the service
+/// logs a warning and stops consuming events.
 public final class OutcomeWriter {
 
     private static final Logger LOG = LoggerFactory.getLogger(OutcomeWriter.class);
@@ -43,7 +43,7 @@ public final class OutcomeWriter {
         this.room = new Semaphore(bounds.most());
     }
 
-    /// As many usually wait to be written, and so long anybody waits for room, or for what he has to have written.
+    /// The normal buffer capacity, and the timeout for acquiring space or waiting for a write.
     record Bounds(int most, Duration patience) {}
 
     private record Ended(DeliveryRows.Row row, Runnable written, boolean hadRoom) {}
@@ -56,22 +56,22 @@ public final class OutcomeWriter {
         return loop.isAlive();
     }
 
-    /// `written` is called when the log has it, or will have it.
+    /// Queues a write. `written` runs once the row is stored or buffered for later.
     public void write(QueuedDelivery queued, DeliveryStatus status, Runnable written) {
         waiting.add(new Ended(new DeliveryRows.Row(queued, status), written, awaitRoom()));
     }
 
-    /// Takes room for one, if there is some now: for who must not wait.
+    /// Reserves buffer space for one row without blocking. Returns false if there is none.
     public boolean reserve() {
         return room.tryAcquire();
     }
 
-    /// Likewise, after [#reserve] has said yes.
+    /// Queues a write after a successful [#reserve].
     public void writeInReserved(QueuedDelivery queued, DeliveryStatus status, Runnable written) {
         waiting.add(new Ended(new DeliveryRows.Row(queued, status), written, true));
     }
 
-    /// False when there is none. There is no more of what is let in then than the service had in hand before.
+    /// Returns false on timeout. The overflow is bounded by the deliveries that are already in memory.
     private boolean awaitRoom() {
         try {
             long patience = deliveryLog.isBehind() ? 0 : bounds.patience().toMillis();
@@ -80,24 +80,24 @@ public final class OutcomeWriter {
             }
             if (deliveryLog.behind(true)) {
                 LOG.warn(
-                        "the history database cannot keep up: the ends of {} deliveries wait to be written down, and no"
-                                + " event is taken in until they are",
+                        "The history database cannot keep up: {} delivery outcomes are waiting to be written. Event"
+                                + " consumption is paused until they are stored",
                         waiting.size());
             }
         } catch (InterruptedException e) {
-            // the service stops, and writes what is left
+            // The service is stopping and will flush the remaining rows.
             Thread.currentThread().interrupt();
         }
         return false;
     }
 
-    /// Comes back when the log has it, or will have it.
+    /// Blocks until the row is stored or buffered for later.
     public void write(QueuedDelivery queued, DeliveryStatus status) {
         CountDownLatch written = new CountDownLatch(1);
         write(queued, status, written::countDown);
         try {
             if (!written.await(bounds.patience().toMillis(), TimeUnit.MILLISECONDS)) {
-                LOG.warn("going on before the log has delivery {}", queued.id());
+                LOG.warn("Timed out waiting to record delivery {}; continuing", queued.id());
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -128,7 +128,7 @@ public final class OutcomeWriter {
     private void leave(List<Ended> group) {
         room.release((int) group.stream().filter(Ended::hadRoom).count());
         if (waiting.size() <= bounds.most() / 2 && deliveryLog.behind(false)) {
-            LOG.info("the history database keeps up again");
+            LOG.info("The history database has caught up");
         }
     }
 
@@ -138,20 +138,20 @@ public final class OutcomeWriter {
             group.forEach(each -> each.written.run());
         } catch (RuntimeException e) {
             if (group.size() > 1) {
-                // one that no table takes must not keep the others from it
+                // Retry row by row, so that one invalid row does not block the others.
                 group.forEach(each -> write(List.of(each)));
                 return;
             }
             Ended odd = group.getFirst();
             LOG.error(
-                    "delivery {} is over, and cannot be written down",
+                    "Failed to record the outcome of delivery {}",
                     odd.row.queued().id(),
                     e);
             odd.written.run();
         }
     }
 
-    /// Writes what is left.
+    /// Flushes the remaining rows and stops.
     public void stop() throws InterruptedException {
         open = false;
         loop.join(JOIN);

@@ -2,6 +2,6 @@ package io.pgbaton.notifier.deliverylog;
 
 import java.time.Instant;
 
-/// Which deliveries that have ended are made again: one by its `id`, or those of a `target` (`kind:name`) or `cluster`
-/// since a time. What is empty does not matter. Those that arrived only when `delivered`.
+/// Selects completed deliveries to replay: by `id`, or by `target` (`kind:name`), `cluster` and start time. Empty
+/// values match everything. Successful deliveries are included only if `delivered` is set.
 public record ReplayFilter(String id, String target, String cluster, Instant since, boolean delivered) {}

@@ -1,5 +1,5 @@
-/// The delivery log in PostgreSQL: what is to be delivered, what was tried, how it ended; it may be away at any
-/// time.
+/// The delivery log in PostgreSQL: pending deliveries, attempts and outcomes, and paginated queries over the
+/// notifier's tables. The database may be unavailable at any time.
 @NullMarked
 package io.pgbaton.notifier.deliverylog;
 

@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// One circuit breaker a receiver: how many deliveries may be under way to it, given how it has behaved and how many it
-/// takes in a second. Guarded by its [DeliveryQueue].
+/// Limits in-flight deliveries per receiver with a circuit breaker and an optional rate limit. Guarded by the lock
+/// of its [DeliveryQueue].
 final class CircuitBreakers {
 
     private final CircuitBreaker.Rules rules;
@@ -28,7 +28,7 @@ final class CircuitBreakers {
         static final TargetState FRESH = new TargetState(CircuitBreaker.fresh(), 0);
     }
 
-    /// How many deliveries a second each of these takes; the others take them as they come.
+    /// Sets the per-second rate limits. Receivers that are not listed are unlimited.
     void pace(Map<Target, Integer> perSecond, Instant now) {
         buckets.keySet().retainAll(perSecond.keySet());
         perSecond.forEach((target, rate) -> {
@@ -45,7 +45,7 @@ final class CircuitBreakers {
             return false;
         }
         TargetState state = of(target);
-        // what is gathered before it is sent is one message, however many these are
+        // A batch is sent as one message, regardless of its size.
         int normally = target.gathers() ? Integer.MAX_VALUE : width;
         return state.underWay < state.breaker.allows(normally, now);
     }
@@ -66,7 +66,7 @@ final class CircuitBreakers {
         breakers.put(target, new TargetState(judged(state.breaker, outcome, now), state.underWay));
     }
 
-    /// A refusal is an answer: it says something of the delivery, and that the receiver is there.
+    /// A refusal counts as a success, because it shows that the receiver is reachable.
     private CircuitBreaker judged(CircuitBreaker breaker, AttemptOutcome outcome, Instant now) {
         return switch (outcome) {
             case AttemptOutcome.Delivered _, AttemptOutcome.Refused _, AttemptOutcome.Gone _ -> breaker.succeeded();

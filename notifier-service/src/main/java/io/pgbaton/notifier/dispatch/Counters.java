@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
-/// What has been done, for Prometheus. Labels are of low cardinality: kinds and results, never a text.
+/// Prometheus counters and timers for events and deliveries. Labels have low cardinality.
 public final class Counters {
 
     private final MeterRegistry registry;
@@ -18,54 +18,55 @@ public final class Counters {
 
     public Counters(MeterRegistry registry) {
         this.registry = registry;
-        // present from the start, so that an alert on their growth sees the first one
+        // Register at startup, so that an alert on an increase sees the first increment.
         buried();
         for (String result : new String[] {"known", "unknown-kind", "malformed"}) {
             events(result);
         }
     }
 
-    /// One attempt: `result` is delivered, failed, refused or gone; dead when it was the last.
+    /// Counts an attempt. `result` is delivered, failed, withheld or dead.
     void delivery(QueuedDelivery queued, String result) {
         String kind = queued.delivery().target().kind();
         deliveries
                 .computeIfAbsent(
                         kind + " " + result,
                         _ -> Counter.builder("notifier.deliveries")
-                                .description("Attempts to deliver, by what came of them")
+                                .description("Delivery attempts by result")
                                 .tag("target_kind", kind)
                                 .tag("result", result)
                                 .register(registry))
                 .increment();
     }
 
-    /// From the event to its delivery.
+    /// Records the time from the event to its delivery.
     void latency(QueuedDelivery queued, Duration sinceEvent) {
         latencies
                 .computeIfAbsent(
                         queued.delivery().target().kind(),
                         kind -> Timer.builder("notifier.delivery.latency")
-                                .description("From when an event happened to when its receiver had it")
+                                .description("Time from an event to its successful delivery")
                                 .tag("target_kind", kind)
                                 .register(registry))
-                // the event may say any year up to 9999, which no number of nanoseconds holds
+                // An event's year can be as late as 9999, which overflows a long in nanoseconds; convert
+                // saturates.
                 .record(TimeUnit.NANOSECONDS.convert(sinceEvent), TimeUnit.NANOSECONDS);
     }
 
     Counter buried() {
         return Counter.builder("notifier.dead.letters")
-                .description("Deliveries that were given up")
+                .description("Deliveries that failed permanently")
                 .register(registry);
     }
 
-    /// Records read from `pgbaton.events`.
+    /// Counts a record read from `pgbaton.events`.
     public void event(String result) {
         events(result).increment();
     }
 
     private Counter events(String result) {
         return Counter.builder("notifier.events")
-                .description("Records read from the bus")
+                .description("Records read from Kafka")
                 .tag("result", result)
                 .register(registry);
     }

@@ -5,14 +5,14 @@ import io.pgbaton.notifier.delivery.Delivery;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
-/// Makes one attempt at a delivery, by the way its target needs. May take its time: each attempt has a virtual thread.
+/// Makes one delivery attempt. It may block, because each attempt runs on a virtual thread.
 @FunctionalInterface
 public interface Courier {
 
     AttemptOutcome deliver(Delivery delivery) throws InterruptedException;
 
-    /// The same attempt without a thread that waits for it, which would cost as much as all the rest. Comes back at
-    /// once; empty when nothing was begun, and [#deliver] has to do it.
+    /// Starts the attempt without a thread, which would double the cost of a delivery. Returns empty if the attempt
+    /// was not started and [#deliver] must be used.
     default Optional<CompletionStage<AttemptOutcome>> begin(Delivery delivery) {
         return Optional.empty();
     }

@@ -2,12 +2,12 @@ package io.pgbaton.notifier.dispatch;
 
 import io.pgbaton.notifier.delivery.QueuedDelivery;
 
-/// Where deliveries end that cannot be made. Nothing is given up until this says so.
+/// Stores deliveries that failed permanently. A delivery is not discarded until it has been stored here.
 public interface DeadLetterQueue {
 
-    /// True when it is kept for good. The same delivery may come twice.
+    /// Returns true once the delivery is stored durably. The same delivery may be stored twice.
     boolean bury(QueuedDelivery queued, String why);
 
-    /// Tells the fleet, by an event of its own, that nobody was told.
+    /// Publishes an event that reports the failed delivery.
     void announce(QueuedDelivery queued, String why);
 }

@@ -22,11 +22,11 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
-/// The deliveries this instance has in hand, in lanes: per cluster and receiver one at a time, in the order of the
-/// events. A delivery that cannot be made holds back those behind it for `patience`; then they may pass, or one
-/// message that a receiver chokes on would keep a failover's from it.
+/// The in-memory queue of this instance's deliveries. Each cluster and receiver has a lane that sends one delivery
+/// at a time, in event order. A failing delivery blocks its lane for at most `holdBack`, so that one bad message
+/// cannot hold up a failover notification.
 ///
-/// Looks only at lanes in which something has happened, or whose time has come: there may be thousands.
+/// There may be thousands of lanes, so only those that changed or whose timer fired are examined.
 public final class DeliveryQueue {
 
     private static final Duration LONGEST_NAP = Duration.ofSeconds(1);
@@ -49,23 +49,23 @@ public final class DeliveryQueue {
 
     private record Alarm(Instant at, OrderingKey lane) {}
 
-    /// `width` is how many deliveries to one receiver may be under way at once.
+    /// Creates a queue that allows `maxInFlight` concurrent deliveries per receiver.
     public DeliveryQueue(Duration patience, CircuitBreaker.Rules rules, int width) {
         this.patience = patience;
         this.breakers = new CircuitBreakers(rules, width);
     }
 
-    /// Who has older deliveries in the log than here.
+    /// Returns the receivers that have older deliveries in the delivery log than in this queue.
     OlderInLog older() {
         return older;
     }
 
-    /// How many deliveries a second each of these takes.
+    /// Sets the per-second rate limits.
     public synchronized void pace(Map<Target, Integer> perSecond, Instant now) {
         breakers.pace(perSecond, now);
     }
 
-    /// False when it is here already.
+    /// Returns false if the delivery is already queued.
     synchronized boolean add(QueuedDelivery queued) {
         if (queuedDeliveries.containsKey(queued.id())) {
             return false;
@@ -75,7 +75,7 @@ public final class DeliveryQueue {
         return true;
     }
 
-    /// What may be tried now; marked as under way.
+    /// Returns the deliveries that can be attempted now and marks them as in flight.
     synchronized List<QueuedDelivery> takeDue(Instant now) {
         while (!asleep.isEmpty() && !asleep.element().at.isAfter(now)) {
             Alarm alarm = asleep.remove();
@@ -116,19 +116,19 @@ public final class DeliveryQueue {
         awake.computeIfAbsent(lane.target(), _ -> new LinkedHashSet<>()).add(lane);
     }
 
-    /// The receiver has answered, or has not.
+    /// Reports an attempt's outcome to the receiver's circuit breaker.
     synchronized void attempted(QueuedDelivery queued, AttemptOutcome outcome, Instant now) {
         breakers.judge(queued.delivery().target(), outcome, now);
     }
 
-    /// Nothing more is to be done here.
+    /// Removes a delivery that this instance has finished with.
     synchronized void done(QueuedDelivery queued) {
         leave(queued);
         remove(queued);
         changes.release();
     }
 
-    /// To be tried again when it is due.
+    /// Requeues a delivery for its next attempt.
     synchronized void back(QueuedDelivery queued) {
         leave(queued);
         remove(queued);
@@ -136,7 +136,7 @@ public final class DeliveryQueue {
         changes.release();
     }
 
-    /// Takes away everything that waits for a receiver, unless it is under way.
+    /// Removes and returns all of a receiver's deliveries that are not in flight.
     synchronized List<QueuedDelivery> withdraw(Target target) {
         List<QueuedDelivery> waiting = queuedDeliveries.values().stream()
                 .filter(queued -> queued.delivery().target().equals(target) && !underWay.contains(queued.id()))
@@ -145,18 +145,18 @@ public final class DeliveryQueue {
         return waiting;
     }
 
-    /// Takes these away, unless they are under way.
+    /// Removes the given deliveries unless they are in flight.
     synchronized void forget(List<QueuedDelivery> gone) {
         gone.stream().filter(queued -> !underWay.contains(queued.id())).forEach(this::remove);
     }
 
-    /// Ends the wait for work.
+    /// Wakes up [#awaitWork].
     void changed() {
         changes.release();
     }
 
-    /// Until something comes or goes, or the next delivery is due. With many under way one ends at every moment: some
-    /// are waited for, since waking up costs as much as several of them.
+    /// Blocks until the queue changes or the next delivery is due. Under load it lingers to collect several
+    /// completions, because one wakeup costs as much as handling several.
     void awaitWork(Instant now) throws InterruptedException {
         if (changes.tryAcquire(nap(now).toMillis(), TimeUnit.MILLISECONDS)) {
             if (busy() > MANY) {
@@ -174,7 +174,7 @@ public final class DeliveryQueue {
         return queuedDeliveries.size();
     }
 
-    /// Those that wait for people, most of them for the next message about many things at once.
+    /// Returns the number of deliveries to human-facing receivers. Most of them wait for the next grouped message.
     synchronized int forPeople() {
         return people;
     }
@@ -183,7 +183,7 @@ public final class DeliveryQueue {
         return queuedDeliveries.size() - people;
     }
 
-    /// The receivers that have more than this many here, people or programs.
+    /// Returns the human-facing or automated receivers that have more than `share` queued deliveries.
     synchronized Set<Target> crowded(int share, boolean ofPeople) {
         return sizes.entrySet().stream()
                 .filter(each -> each.getKey().isForPeople() == ofPeople && each.getValue() > share)
@@ -213,7 +213,7 @@ public final class DeliveryQueue {
 
     private synchronized Duration nap(Instant now) {
         Duration nap = asleep.isEmpty() ? LONGEST_NAP : Duration.between(now, asleep.element().at);
-        // what is awake waits for its receiver, which may take some in a moment: no need to spin
+        // A lane that is still ready is waiting for its receiver's capacity, so poll instead of spinning.
         if (!awake.isEmpty() || nap.compareTo(SHORTEST_NAP) < 0) {
             return SHORTEST_NAP;
         }

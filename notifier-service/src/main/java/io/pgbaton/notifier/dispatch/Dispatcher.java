@@ -20,9 +20,8 @@ import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Takes what is due from the queue, has it delivered, and decides what follows from the outcome. Its own thread waits
-/// for nothing but work: it begins and ends what needs no waiting, as nearly all webhooks do, and all else has a
-/// virtual thread.
+/// Takes due deliveries from the queue, attempts them and acts on the outcomes. The dispatcher thread never blocks
+/// on I/O. It handles non-blocking attempts, which covers most webhooks, and runs all others on virtual threads.
 public final class Dispatcher {
 
     private static final Duration LAST_ATTEMPTS = Duration.ofSeconds(5);
@@ -38,7 +37,8 @@ public final class Dispatcher {
             Thread.ofVirtual().name("delivery-", 0).factory());
     private final Thread loop = Thread.ofPlatform().name("dispatcher").daemon().unstarted(this::run);
     private final BlockingQueue<Ended> ended = new LinkedBlockingQueue<>();
-    /// Begun without a thread, and not concluded. By the dispatcher's thread, and when that has ended by who stops it.
+    /// Non-blocking attempts in flight. Accessed by the dispatcher thread, and by [#stop] after that thread has
+    /// exited.
     private int withoutThread;
     private volatile boolean open = true;
 
@@ -72,7 +72,7 @@ public final class Dispatcher {
         }
     }
 
-    /// Concludes the attempts that are over, and begins those that are due.
+    /// Processes completed attempts and starts those that are due.
     void begin() {
         for (Ended over = ended.poll(); over != null; over = ended.poll()) {
             concludeWithoutWaiting(over);
@@ -111,8 +111,8 @@ public final class Dispatcher {
             try {
                 recorder.deliveredInReserved(tried(over.queued, over.attempt, now));
             } catch (RuntimeException e) {
-                // it has arrived, and this thread is everybody's
-                LOG.error("after delivery {}: {}", over.queued.id(), e, e);
+                // The delivery succeeded, and an exception must not kill the shared dispatcher thread.
+                LOG.error("Failed to finish processing delivery {}: {}", over.queued.id(), e, e);
             }
         } else {
             onThread(over.queued, () -> conclude(over.queued, over.attempt));
@@ -129,7 +129,7 @@ public final class Dispatcher {
             try {
                 work.run();
             } catch (InterruptedException e) {
-                // the service stops: nothing is known of this attempt, the next run makes it again
+                // The service is stopping. The outcome is unknown, so the attempt is repeated after the restart.
                 Thread.currentThread().interrupt();
             } catch (RuntimeException e) {
                 conclude(queued, timed(queued).apply(ourFault(queued, e)));
@@ -137,9 +137,9 @@ public final class Dispatcher {
         });
     }
 
-    /// A fault of ours in one delivery must neither stop the others nor keep its lane shut for ever.
+    /// Converts a bug to a failed attempt, so that it neither stops other deliveries nor blocks the lane forever.
     private static AttemptOutcome ourFault(QueuedDelivery queued, Throwable fault) {
-        LOG.error("delivery {} to {}: {}", queued.id(), queued.delivery().target(), fault, fault);
+        LOG.error("Failed to process delivery {} to {}: {}", queued.id(), queued.delivery().target(), fault, fault);
         return AttemptOutcome.Failed.because("internal error: " + fault);
     }
 
@@ -152,7 +152,7 @@ public final class Dispatcher {
         }
     }
 
-    /// The attempt that begins now, once its outcome is known.
+    /// Starts timing an attempt and returns a function that completes it with the outcome.
     private Function<AttemptOutcome, Attempt> timed(QueuedDelivery queued) {
         Instant at = clock.instant();
         long begun = System.nanoTime();
@@ -163,7 +163,7 @@ public final class Dispatcher {
     private void conclude(QueuedDelivery queued, Attempt attempt) {
         Instant now = clock.instant();
         queue.attempted(queued, attempt.outcome(), now);
-        // nearly all are delivered, and a switch over types costs as much as what follows
+        // Fast path: nearly all attempts succeed, and a type switch costs as much as recording the success.
         if (!(attempt.outcome() instanceof AttemptOutcome.Undelivered undelivered)) {
             recorder.delivered(tried(queued, attempt, now));
             return;
@@ -184,7 +184,7 @@ public final class Dispatcher {
         switch (schedule.after(so, now, RandomGenerator.getDefault().nextDouble())) {
             case RetrySchedule.Again again -> recorder.again(tried(queued, attempt, now.plus(again.in())));
             case RetrySchedule.Never never ->
-                recorder.giveUp(tried(queued, attempt, now), never.why() + "; last: " + failed.reply());
+                recorder.giveUp(tried(queued, attempt, now), never.why() + "; last error: " + failed.reply());
         }
     }
 
@@ -192,7 +192,7 @@ public final class Dispatcher {
         return queued.with(queued.progress().tried(attempt, due));
     }
 
-    /// Takes nothing new, and gives what is under way a moment to end.
+    /// Stops starting attempts and waits briefly for those in flight.
     public void stop() throws InterruptedException {
         open = false;
         loop.interrupt();

@@ -16,7 +16,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.function.Supplier;
 
-/// How things stand, for Prometheus. What stands in the log is asked for now and then, not at each scrape.
+/// Prometheus gauges for the queue and the delivery log. The database is queried periodically, not on each scrape.
 public final class Gauges {
 
     private final DeliveryQueue queue;
@@ -28,29 +28,29 @@ public final class Gauges {
         this.queue = queue;
         this.clock = clock;
         this.breakers = MultiGauge.builder("notifier.breaker.state")
-                .description("0 closed, 1 about to be probed, 2 open")
+                .description("Circuit breaker state: 0 closed, 1 half-open, 2 open")
                 .register(registry);
         backlog(registry, "memory", () -> queue.size());
         backlog(registry, "log", () -> backlog.pending());
         Gauge.builder("notifier.retry.age.seconds", this, Gauges::oldestSeconds)
-                .description("Age of the oldest delivery that is not made")
+                .description("Age of the oldest pending delivery")
                 .register(registry);
         Gauge.builder("notifier.log.available", deliveryLog, it -> it.isAvailable() ? 1 : 0)
-                .description("1 while the delivery log can be written")
+                .description("1 while the delivery log is writable")
                 .register(registry);
         Gauge.builder("notifier.log.lost.notes", deliveryLog, BufferedDeliveryLog::lost)
-                .description("Notes that the delivery log never got")
+                .description("Updates that could not be written to the delivery log")
                 .register(registry);
     }
 
     private static void backlog(MeterRegistry registry, String place, Supplier<Number> size) {
         Gauge.builder("notifier.backlog", size)
-                .description("Deliveries that wait, by where they do")
+                .description("Pending deliveries, in memory or in the delivery log")
                 .tag("place", place)
                 .register(registry);
     }
 
-    /// The age of the oldest delivery that is not made, wherever it waits.
+    /// Returns the age of the oldest pending delivery, in memory or in the delivery log.
     private double oldestSeconds() {
         Instant now = clock.instant();
         double here = queue.all().stream()
@@ -65,7 +65,7 @@ public final class Gauges {
         try {
             backlog = deliveryLog.isAvailable() ? log.backlog() : backlog;
         } catch (LogUnavailable e) {
-            // said by the delivery log, which finds out at its next write; until then the last figure stands
+            // The delivery log reports the outage on its next write. Keep the last value until then.
             return;
         }
     }

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/// The deliveries about one cluster to one receiver, in the order of the events: one goes at a time.
+/// The deliveries for one cluster and receiver. They are sent one at a time, in event order.
 final class Lane {
 
     private static final Comparator<QueuedDelivery> IN_ORDER = Comparator.<QueuedDelivery>comparingLong(
@@ -19,9 +19,9 @@ final class Lane {
 
     private final TreeSet<QueuedDelivery> waiting = new TreeSet<>(IN_ORDER);
     private boolean busy;
-    /// When it is to be looked at again, if nothing happens before.
+    /// When to examine the lane again if nothing changes earlier.
     private Instant alarm = Instant.MAX;
-    /// The earliest that is set. `MAX`: none is.
+    /// The earliest scheduled timer, or `MAX` if there is none.
     private Instant set = Instant.MAX;
 
     void add(QueuedDelivery queued) {
@@ -40,9 +40,10 @@ final class Lane {
         busy = now;
     }
 
-    /// The first that may go. One that failed holds all behind it back for `patience`, and those of its
-    /// incident for as long as it is there: what resolves never overtakes what opened. One that only waits for
-    /// its time holds back no others, also when it failed before; and an escalation not even those of its incident.
+    /// Returns the first delivery that may be attempted. A failed delivery blocks all later ones for `holdBack`,
+    /// and later ones of the same incident until it completes, so a resolution never overtakes the alert. A
+    /// postponed delivery blocks only its own incident, even if it failed earlier. An escalation that is not due
+    /// blocks nothing.
     Optional<QueuedDelivery> next(Instant now, Duration patience) {
         alarm = Instant.MAX;
         if (busy) {
@@ -76,8 +77,8 @@ final class Lane {
         alarm = at.isBefore(alarm) ? at : alarm;
     }
 
-    /// After `next` found nothing: when it may find something by itself, unless an alarm that is set rings before
-    /// that. Whoever asks sets it.
+    /// Call this after `next` returned empty. Returns the time for which the caller must schedule a timer, or empty
+    /// if an earlier timer is already scheduled.
     Optional<Instant> alarm() {
         if (!alarm.isBefore(set)) {
             return Optional.empty();
@@ -86,7 +87,7 @@ final class Lane {
         return Optional.of(alarm);
     }
 
-    /// One that was set for `at` has rung.
+    /// Records that the timer scheduled for `at` has fired.
     void rang(Instant at) {
         if (!at.isBefore(set)) {
             set = Instant.MAX;

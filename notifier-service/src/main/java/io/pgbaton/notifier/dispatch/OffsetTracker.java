@@ -8,13 +8,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/// How far each partition may be marked as read: to the first event with a delivery that is neither made nor
-/// recorded. Whatever stands behind that comes again after a restart, under the same ids.
+/// Tracks the offset that can be committed for each partition: that of the first event with a delivery that is
+/// neither completed nor recorded. Later events are read again after a restart and produce the same delivery IDs.
 public final class OffsetTracker {
 
     private final Map<Integer, Page> pages = new HashMap<>();
 
-    /// The next offset to read, and what is unsettled before it.
+    /// The next offset to read and the unsettled deliveries before it.
     private static final class Page {
         private final TreeMap<Long, Unsettled> open = new TreeMap<>();
         private long next;
@@ -22,7 +22,7 @@ public final class OffsetTracker {
 
     private record Unsettled(Set<String> ids, Instant since) {}
 
-    /// Begins a partition that was assigned; forgets what was open in it.
+    /// Starts tracking a newly assigned partition, discarding any previous state.
     public synchronized void begin(int partition, long offset) {
         Page page = new Page();
         page.next = offset;
@@ -33,13 +33,13 @@ public final class OffsetTracker {
         pages.remove(partition);
     }
 
-    /// An event has been read; the deliveries of `ids` keep the mark from passing it.
+    /// Records that an event was read. Its offset is not committed until the deliveries in `ids` are settled.
     public synchronized void read(EventPosition position, Set<String> ids, Instant now) {
         Page page = pages.get(position.partition());
         if (page == null) {
             return;
         }
-        // the last one read, not the furthest: after an assignment some are read once more
+        // Use the last offset read, not the highest: some records are read again after a rebalance.
         page.next = position.offset() + 1;
         if (!ids.isEmpty()) {
             page.open.put(position.offset(), new Unsettled(new HashSet<>(ids), now));
@@ -58,14 +58,14 @@ public final class OffsetTracker {
         return isOpen(position, id, Instant.MAX);
     }
 
-    /// Whether it has been open since `before`.
+    /// Whether the delivery has been unsettled since `before` or earlier.
     synchronized boolean isOpen(EventPosition position, String id, Instant before) {
         Page page = pages.get(position.partition());
         Unsettled open = page == null ? null : page.open.get(position.offset());
         return open != null && open.ids.contains(id) && !open.since.isAfter(before);
     }
 
-    /// For each partition the offset a new reader may begin at.
+    /// Returns the offset at which a new consumer can safely start, for each partition.
     public synchronized Map<Integer, Long> marks() {
         Map<Integer, Long> marks = new HashMap<>();
         pages.forEach(

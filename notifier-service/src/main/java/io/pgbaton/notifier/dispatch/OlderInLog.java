@@ -6,14 +6,14 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
-/// Receivers for which the log may hold deliveries that are older than those that arrive, which must not overtake
-/// them.
+/// Tracks receivers that may have older deliveries waiting in the delivery log. New deliveries must not overtake
+/// those.
 final class OlderInLog {
 
     private final AtomicLong notes = new AtomicLong();
     private final Map<Target, Long> targets = new ConcurrentHashMap<>();
 
-    /// Before something of the receiver is put there.
+    /// Marks a receiver. Call this before moving any of its deliveries to the delivery log.
     void note(Target target) {
         targets.put(target, notes.incrementAndGet());
     }
@@ -22,13 +22,13 @@ final class OlderInLog {
         return targets.containsKey(target);
     }
 
-    /// As of now, for [#fetched].
+    /// Returns a snapshot to pass to [#fetched].
     Map<Target, Long> known() {
         return Map.copyOf(targets);
     }
 
-    /// All that the log had for them is in hand again, except for those who are `left` alone, and for what came there
-    /// since they were `known`.
+    /// Unmarks the receivers whose backlog has been loaded, except those that were `skipped` or marked again after
+    /// the snapshot.
     void fetched(Map<Target, Long> known, Set<Target> left) {
         known.forEach((target, note) -> {
             if (!left.contains(target)) {

@@ -15,21 +15,21 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// Takes events in. What can be delivered at once goes into the queue, and is written down once, when that is
-/// done: until then its offset is not committed. All else is written down first, and waits in the log. With the
-/// log away the queue alone holds everything, as much as fits; then the bus keeps the rest.
+/// Turns events into deliveries. A delivery that can be sent immediately is queued and recorded once, on
+/// completion; its offset is not committed until then. Any other delivery is recorded first and waits in the
+/// delivery log. If the database is unavailable, the queue holds as much as fits and the rest stays in Kafka.
 public final class Outbox {
 
-    /// What is due within this is kept in hand; what is due later waits in the log.
+    /// Deliveries due within this time stay in memory. Later ones wait in the delivery log.
     static final Duration HORIZON = Duration.ofMinutes(2);
 
-    /// What is in hand for longer than this is written down before it is delivered. Shorter, and a busy notifier would
-    /// write everything twice, and be busier.
+    /// A delivery that has been in memory this long is recorded before it is sent. With a shorter time, a busy
+    /// notifier would write every delivery twice.
     private static final Duration UNWRITTEN = Duration.ofSeconds(3);
-    /// So long the bus keeps what does not fit; then the log does, since others may be waiting behind a slow
-    /// receiver.
+    /// How long events wait in Kafka while the queue is full. After that, deliveries go to the delivery log, so
+    /// that a slow receiver does not delay the others.
     private static final Duration FULL = Duration.ofSeconds(2);
-    /// A notifier that takes some in more often is only busy: the log would make it busier.
+    /// A notifier that accepts events at least this often is busy, not stalled. Spilling would only add load.
     private static final Duration SLOW = Duration.ofMillis(500);
 
     private static final int AT_ONCE = 50;
@@ -40,11 +40,11 @@ public final class Outbox {
     private final OffsetTracker offsetTracker;
     private final Limits limits;
 
-    /// Until the log has been looked through that may be any of them.
+    /// Until the delivery log has been scanned, any receiver may have a backlog in it.
     private boolean unsure = true;
     private Optional<Instant> fullSince = Optional.empty();
     private Instant lastTaken = Instant.MIN;
-    /// The log had more than there was room for.
+    /// Whether the last scan left due deliveries in the delivery log.
     private boolean more;
 
     public Outbox(
@@ -60,35 +60,35 @@ public final class Outbox {
         this.limits = limits;
     }
 
-    /// Who is to be told of events, and when. It may be asked for the same ones again.
+    /// Plans the deliveries for events. It may be called again with the same events.
     @FunctionalInterface
     public interface Plan {
 
-        /// One list for each of the records, in their order.
+        /// Returns one list of deliveries per record, in the same order.
         List<List<QueuedDelivery>> of(List<ReceivedRecord> records, Instant now);
     }
 
-    /// How many deliveries may be in memory. Those for people count apart: in a storm they wait for a minute,
-    /// and programs do not wait for them.
+    /// Limits the number of deliveries in memory. Human-facing deliveries are counted separately, because they can
+    /// wait a minute for grouping and must not delay automated receivers.
     public record Limits(int queue, Clock clock) {
 
-        /// Half is left for what arrives while the log is away.
+        /// The other half is reserved for events that arrive during a database outage.
         int usual() {
             return queue / 2;
         }
 
-        /// With no more than this there is room for many events at once, which costs little more than one.
+        /// At or below this size there is space for a batch of events, which costs little more than one event.
         int low() {
             return usual() / 2;
         }
 
-        /// As many one receiver may have when there is no room for others.
+        /// The number of deliveries that one receiver may keep in a full queue.
         int share() {
             return usual() / 4;
         }
     }
 
-    /// Takes the first of these in, as many as there is room for; returns how many.
+    /// Accepts as many leading records as fit and returns their number.
     public synchronized int accept(List<ReceivedRecord> records) {
         if (deliveryLog.isBehind()) {
             return 0;
@@ -106,7 +106,8 @@ public final class Outbox {
         return taken;
     }
 
-    /// The bus has kept some for long, and not since there is simply much to do: somebody is slow, or little goes on.
+    /// Whether events have waited in Kafka too long because of a slow receiver or a lack of progress, not merely
+    /// load.
     private boolean isLate(Instant now) {
         return fullSince.filter(since -> since.isBefore(now.minus(FULL))).isPresent()
                 && (lastTaken.isBefore(now.minus(SLOW))
@@ -133,7 +134,7 @@ public final class Outbox {
         if (later.isEmpty()) {
             return hold(records.subList(0, taken), planned, Integer.MAX_VALUE);
         }
-        // none may stand in the log without those that came before it
+        // A delivery may be recorded only together with the deliveries that precede it.
         List<QueuedDelivery> unwritten = unwritten(now);
         List<QueuedDelivery> mine = new ArrayList<>(unwritten);
         mine.addAll(here);
@@ -177,10 +178,10 @@ public final class Outbox {
         return held;
     }
 
-    /// Has all that waits for a receiver wait in the log.
+    /// Moves all of a receiver's waiting deliveries to the delivery log.
     private void setAside(Target target) {
         List<QueuedDelivery> waiting = queue.withdraw(target);
-        // some are there already, in this instance's hands
+        // Some are already recorded and claimed by this instance, so release those as well.
         queue.older().note(target);
         if (deliveryLog.open(List.of(), waiting) && deliveryLog.release(waiting)) {
             waiting.forEach(this::settle);
@@ -189,7 +190,7 @@ public final class Outbox {
         }
     }
 
-    /// Writes down what has been in hand for a while, and takes from the log what is due.
+    /// Records deliveries that have been in memory too long, and loads due deliveries from the delivery log.
     public synchronized void sweep() {
         Instant now = limits.clock.instant();
         write(unwritten(now.minus(UNWRITTEN)));
@@ -214,15 +215,15 @@ public final class Outbox {
         }
     }
 
-    /// Between two sweeps: what the log has more, as soon as there is room for much of it.
+    /// Loads more of the backlog between regular sweeps, as soon as the queue has space for a large batch.
     public synchronized void sweepOn() {
         if (more && queue.forPrograms() <= limits.low()) {
             sweep();
         }
     }
 
-    /// Others read on in these partitions. What only memory knows is written down, or else forgotten: they will
-    /// read it again.
+    /// Handles revoked partitions. Deliveries that exist only in memory are recorded, or else discarded, because
+    /// the new owner reads their events again.
     public synchronized void leave(Set<Integer> partitions) {
         List<QueuedDelivery> unwritten = unwritten(limits.clock.instant()).stream()
                 .filter(queued -> partitions.contains(queued.position().partition()))
@@ -238,7 +239,7 @@ public final class Outbox {
         write(unwritten(limits.clock.instant()));
     }
 
-    /// In hand since `before`, and not in the log.
+    /// Returns the unrecorded deliveries that have been in memory since `before`.
     private List<QueuedDelivery> unwritten(Instant before) {
         return queue.all().stream()
                 .filter(queued -> offsetTracker.isOpen(queued.position(), queued.id(), before))

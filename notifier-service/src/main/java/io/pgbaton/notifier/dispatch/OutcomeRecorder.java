@@ -20,8 +20,8 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// What becomes of a delivery after an attempt: it leaves the queue only when its end is recorded, or kept to be
-/// recorded, and a dead one only when the dead letters have it.
+/// Applies the outcome of an attempt. A delivery leaves the queue only when its outcome is recorded or buffered,
+/// and a permanently failed one only when it is in the dead-letter topic.
 public final class OutcomeRecorder {
 
     private static final Duration BURY_AGAIN = Duration.ofSeconds(10);
@@ -39,7 +39,7 @@ public final class OutcomeRecorder {
         this.counters = counters;
     }
 
-    /// Where it is written down that something is done.
+    /// The stores that record outcomes.
     public record Stores(
             BufferedDeliveryLog deliveryLog,
             OutcomeWriter writer,
@@ -47,11 +47,11 @@ public final class OutcomeRecorder {
             OffsetTracker offsetTracker,
             Clock clock) {}
 
-    /// Who hears of it when a receiver does not: the dead letters, and whom `routing` has for that.
+    /// Where failed deliveries go: the dead-letter topic and the fallback receivers in `routing`.
     public record Others(
             DeadLetterQueue deadLetters, Supplier<EndpointDirectory> directory, Supplier<Routing> routing) {}
 
-    /// True for a delivery that needs no attempt any more, only an end.
+    /// Whether the delivery needs no further attempt and only has to be dead-lettered.
     boolean isOver(QueuedDelivery queued) {
         return queued.progress().givenUp() != null || isDisabled(queued);
     }
@@ -67,12 +67,12 @@ public final class OutcomeRecorder {
         end(queued, DeliveryStatus.DELIVERED);
     }
 
-    /// Takes the room to write one end down, if there is some now. [#deliveredInReserved] has to follow.
+    /// Reserves space for one outcome without blocking. On success the caller must call [#deliveredInReserved].
     boolean reserve() {
         return stores.writer.reserve();
     }
 
-    /// For a program, which follows no incidents. Waits for nothing.
+    /// Records a success without blocking. Only for receivers that do not follow incidents.
     void deliveredInReserved(QueuedDelivery queued) {
         stores.writer.writeInReserved(queued, DeliveryStatus.DELIVERED, () -> settle(queued));
         queue.done(queued);
@@ -80,19 +80,19 @@ public final class OutcomeRecorder {
     }
 
     private void count(QueuedDelivery delivered) {
-        LOG.debug("delivered {} to {}", delivered.id(), delivered.delivery().target());
+        LOG.debug("Delivered {} to {}", delivered.id(), delivered.delivery().target());
         counters.delivery(delivered, "delivered");
         counters.latency(
                 delivered, Duration.between(delivered.delivery().event().at(), stores.clock.instant()));
     }
 
-    /// Stays in the queue, unless it waits for so long that the log is the better place, or its receiver is to be
-    /// left alone: then all that waits for that one goes there, in order.
+    /// Requeues a failed delivery. It moves to the delivery log if the next attempt is far off. If the receiver's
+    /// circuit breaker is open, all of that receiver's deliveries move there, in order.
     void again(QueuedDelivery queued) {
         counters.delivery(queued, "failed");
         Instant now = stores.clock.instant();
         Target target = queued.delivery().target();
-        LOG.info("not delivered: {}", inWords(queued));
+        LOG.info("Failed to deliver {}", inWords(queued));
         if (queued.progress().attempts() == others.routing.get().patience(queued.delivery())) {
             tellOthers(queued);
         }
@@ -112,13 +112,13 @@ public final class OutcomeRecorder {
         }
     }
 
-    /// By another way, and under another id. The first one is tried on.
+    /// Queues deliveries to the fallback receivers under new IDs. The original delivery keeps its retry schedule.
     private void tellOthers(QueuedDelivery failed) {
         for (Delivery instead : others.routing.get().instead(failed.delivery())) {
             QueuedDelivery queued =
                     new QueuedDelivery(instead, failed.position(), Progress.fresh(stores.clock.instant()));
             LOG.info(
-                    "{} is told instead of {}",
+                    "Notifying {} as a fallback for {}",
                     instead.target(),
                     failed.delivery().target());
             stores.deliveryLog.note(queued, DeliveryStatus.HERE);
@@ -126,7 +126,7 @@ public final class OutcomeRecorder {
         }
     }
 
-    /// What waits for long does so in the log.
+    /// Postpones a delivery. If the wait is long, it moves to the delivery log.
     void postpone(QueuedDelivery queued, Instant until) {
         QueuedDelivery later = queued.with(queued.progress().postponed(until));
         boolean far = until.isAfter(stores.clock.instant().plus(Outbox.HORIZON));
@@ -139,7 +139,7 @@ public final class OutcomeRecorder {
 
     void withhold(QueuedDelivery queued, String why) {
         LOG.info(
-                "not told, {}: {} to {}",
+                "Notification suppressed ({}): {} to {}",
                 why,
                 queued.delivery().event().subject().kind(),
                 queued.delivery().target());
@@ -147,7 +147,7 @@ public final class OutcomeRecorder {
         end(queued.with(queued.progress().givenUp(why, stores.clock.instant())), DeliveryStatus.WITHHELD);
     }
 
-    /// With what only memory knows: else it would overtake what the log has.
+    /// Includes deliveries that exist only in memory, which would otherwise overtake those in the delivery log.
     private void setAside(Target target) {
         List<QueuedDelivery> waiting = queue.withdraw(target);
         if (stores.deliveryLog.open(List.of(), waiting) && stores.deliveryLog.release(waiting)) {
@@ -170,16 +170,16 @@ public final class OutcomeRecorder {
             stores.deliveryLog.rememberDisabled();
         });
         LOG.warn(
-                "{} answered {} and gets nothing more until its address in the subscriptions file changes",
+                "Disabled receiver {} because it responded with {}. Change its URL in the subscriptions to re-enable it",
                 queued.delivery().target(),
                 reply);
-        giveUp(queued, "the receiver wants nothing more: " + reply);
+        giveUp(queued, "the receiver accepts no further deliveries: " + reply);
     }
 
-    /// Into the dead letters; tried again, without end, while the bus is away: it is all that is left to do.
+    /// Writes the delivery to the dead-letter topic, retrying indefinitely while Kafka is unavailable.
     void bury(QueuedDelivery queued) {
         boolean known = queued.progress().givenUp() != null;
-        String why = known ? String.valueOf(queued.progress().givenUp()) : "its endpoint is disabled (410 Gone)";
+        String why = known ? String.valueOf(queued.progress().givenUp()) : "the receiver is disabled (410 Gone)";
         if (!known) {
             tellOthers(queued);
         }
@@ -189,21 +189,21 @@ public final class OutcomeRecorder {
             queue.back(over);
             return;
         }
-        LOG.error("gave up: {}", inWords(over));
+        LOG.error("Permanently failed to deliver {}", inWords(over));
         counters.delivery(over, "dead");
         counters.buried().increment();
-        // one event when an endpoint goes, not one for each that follows; and none about a failed one of these
+        // Emit one event when a receiver is disabled, not one per later delivery, and none for a failed report of
+        // a failure.
         if (known && !Routing.isAboutDeliveries(over.delivery().event())) {
             others.deadLetters.announce(over, why);
         }
         end(over, DeliveryStatus.DEAD);
     }
 
-    /// Its place is free when there is room to write it down: else the bus could bring more than the database
-    /// takes.
+    /// Frees the queue slot only once there is space to record the outcome, which applies backpressure to Kafka.
     private void end(QueuedDelivery queued, DeliveryStatus status) {
         if (queued.delivery().target().followsIncidents()) {
-            // what a receiver has heard decides what it hears next
+            // Wait for the write: the next message depends on what this receiver has already been sent.
             stores.writer.write(queued, status);
             done(queued);
         } else {

@@ -1,4 +1,4 @@
-/// The deliveries under way: queued in order per cluster and target, attempted, and recorded however they end.
+/// Queues deliveries in order per cluster and receiver, attempts them and records the outcomes.
 @NullMarked
 package io.pgbaton.notifier.dispatch;
 

@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Sends one mail over one SMTP connection. A connection for each mail costs a handshake, and leaves none to
-/// break between two incidents.
+/// Sends each email over a new SMTP connection. This costs a handshake but avoids idle connections that break
+/// between incidents.
 final class EmailChannel {
 
     private static final Logger LOG = LoggerFactory.getLogger(EmailChannel.class);
@@ -46,7 +46,7 @@ final class EmailChannel {
         } catch (MessagingException e) {
             return outcome(e);
         } catch (GeneralSecurityException e) {
-            return AttemptOutcome.Failed.because("smtp.trust-file cannot be used: " + oneLine(e.getMessage()));
+            return AttemptOutcome.Failed.because("cannot load smtp.trust-file: " + oneLine(e.getMessage()));
         }
     }
 
@@ -68,12 +68,13 @@ final class EmailChannel {
         }
     }
 
-    /// A server that has the mail may hang up without a goodbye: sent again, it would be there twice.
+    /// A server may drop the connection after accepting the message. Treating that as a failure would send a
+    /// duplicate.
     private static void leave(SMTPTransport transport) {
         try {
             transport.close();
         } catch (MessagingException e) {
-            LOG.debug("the mail server did not say goodbye: {}", oneLine(e.getMessage()));
+            LOG.debug("Failed to close the SMTP connection cleanly: {}", oneLine(e.getMessage()));
         }
     }
 
@@ -98,11 +99,11 @@ final class EmailChannel {
         return Long.toString(duration.toMillis());
     }
 
-    /// SMTP's own rule (RFC 5321): 5xx is for ever, 4xx and everything that broke on the way is not. A refused
-    /// login is a mistake in the configuration that somebody will mend, so it is tried again.
+    /// Follows RFC 5321: 5xx replies are permanent, while 4xx replies and I/O errors are temporary. Authentication
+    /// failures are retried, because an operator can fix the configuration.
     private static AttemptOutcome outcome(MessagingException failure) {
         if (failure instanceof AuthenticationFailedException) {
-            return AttemptOutcome.Failed.because("login refused: " + oneLine(failure.getMessage()));
+            return AttemptOutcome.Failed.because("authentication failed: " + oneLine(failure.getMessage()));
         }
         for (Exception e = failure; e != null; e = next(e)) {
             int code = returnCode(e);
@@ -116,7 +117,7 @@ final class EmailChannel {
         return AttemptOutcome.Failed.because(oneLine(failure.getMessage()));
     }
 
-    /// Angus chains what each recipient was answered behind a general "Invalid Addresses".
+    /// Angus Mail chains the per-recipient replies behind a generic "Invalid Addresses" exception.
     private static @Nullable Exception next(Exception e) {
         return e instanceof MessagingException messaging ? messaging.getNextException() : null;
     }

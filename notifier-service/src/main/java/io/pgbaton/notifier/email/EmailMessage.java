@@ -14,8 +14,8 @@ import jakarta.mail.internet.MimeMultipart;
 import java.nio.charset.StandardCharsets;
 import java.util.Date;
 
-/// The mail itself. Nothing in it depends on when or how often it is sent, so that every attempt sends the
-/// same.
+/// The MIME message for a delivery. It does not depend on the time or number of the attempt, so retries are
+/// identical.
 final class EmailMessage extends MimeMessage {
 
     private static final String UTF_8 = StandardCharsets.UTF_8.name();
@@ -25,7 +25,6 @@ final class EmailMessage extends MimeMessage {
         super(session);
     }
 
-    /// From whom, to whom.
     record Envelope(String from, String to) {}
 
     static EmailMessage write(Session session, Delivery delivery, Envelope envelope, EmailText text)
@@ -38,7 +37,7 @@ final class EmailMessage extends MimeMessage {
         message.setSentDate(Date.from(event.at()));
         message.setContent(alternatives(text));
         message.setHeader("Message-ID", "<" + delivery.id() + DOMAIN);
-        // no vacation answers, no loops between robots (RFC 3834)
+        // Suppresses automatic replies and mail loops (RFC 3834).
         message.setHeader("Auto-Submitted", "auto-generated");
         message.setHeader("X-Pgbaton-Event", event.id());
         message.thread(delivery.notice());
@@ -46,8 +45,8 @@ final class EmailMessage extends MimeMessage {
         return message;
     }
 
-    /// All mails of one incident answer a mail that was never sent: readers show them as one thread. Where no
-    /// incident is known, those of one term of one cluster do.
+    /// Makes all emails of an incident reply to the same synthetic message, so that clients show them as one
+    /// thread. Without an incident, emails are threaded by cluster and term.
     private void thread(Notice notice) throws MessagingException {
         ClusterEvent event = notice.event();
         boolean hasTerm = event.subject().term().isAbove(Term.NONE);
@@ -70,7 +69,7 @@ final class EmailMessage extends MimeMessage {
         return new MimeMultipart("alternative", plain, html);
     }
 
-    /// The id is the delivery's; the library would make a new one for each attempt.
+    /// Keeps the delivery ID as the Message-ID. The library would otherwise generate a new one for each attempt.
     @Override
     protected void updateMessageID() {}
 }

@@ -5,8 +5,8 @@ import java.net.URI;
 import java.util.Map;
 import java.util.Optional;
 
-/// The HTML of a mail. No colours of its own for text and ground, so a dark mail reader keeps it readable; the
-/// one colour, a bar for the severity, reads on both.
+/// Renders the HTML body of an email. It sets no text or background color, so it stays readable in dark mode. The
+/// severity bar's color works on both backgrounds.
 final class HtmlText {
 
     private HtmlText() {}
@@ -37,12 +37,12 @@ final class HtmlText {
                         table(page.facts),
                         page.data.isEmpty() ? "" : heading() + table(page.data),
                         link.map(more -> "<p style=\"margin:16px 0 0\"><a href=\"" + escaped(more.toString())
-                                        + "\">More in pgbaton</a></p>\n")
+                                        + "\">View in pgbaton</a></p>\n")
                                 .orElse(""),
                         escaped(page.footer));
     }
 
-    /// As it was written, line by line.
+    /// Wraps plain text in HTML, preserving its line breaks.
     static String preformatted(String text) {
         return "<!doctype html>\n<html lang=\"en\"><body style=\"white-space:pre-wrap\">" + escaped(text)
                 + "</body></html>\n";

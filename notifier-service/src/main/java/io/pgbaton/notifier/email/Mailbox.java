@@ -12,7 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/// A mail address. `subject` and `text` are what its owner wants to read instead of what everybody does.
+/// An email receiver. `subject` and `text` are optional templates that replace the default message.
 public record Mailbox(String address, Optional<Template> subject, Optional<Template> text) implements Endpoint {
 
     public Mailbox(String address) {
@@ -53,6 +53,6 @@ public record Mailbox(String address, Optional<Template> subject, Optional<Templ
         return transport
                 .smtp()
                 .map(smtp -> new EmailChannel(transport.patience()).deliver(delivery, written, smtp))
-                .orElse(new AttemptOutcome.Refused("the subscriptions file has no smtp section any more"));
+                .orElse(new AttemptOutcome.Refused("the subscriptions file has no smtp section"));
     }
 }

@@ -9,7 +9,7 @@ import io.pgbaton.notifier.endpoint.Endpoint;
 import io.pgbaton.notifier.template.TemplateReader;
 import java.util.List;
 
-/// Reads an `email` under `to`.
+/// Parses an `email` entry under `to`.
 public final class MailboxReader implements EndpointReader {
 
     private final TemplateReader templates;
@@ -21,9 +21,9 @@ public final class MailboxReader implements EndpointReader {
     @Override
     public List<KnownKey> keys() {
         return List.of(
-                KnownKey.text("email", "a mail address; the mail server stands in the section smtp"),
-                KnownKey.text("subject", "a template for the subject, as post has them"),
-                KnownKey.text("text", "a template for the whole text, instead of the usual one"));
+                KnownKey.text("email", "email address; the server is configured in the smtp section"),
+                KnownKey.text("subject", "template for the subject, with the same placeholders as post"),
+                KnownKey.text("text", "template that replaces the default body"));
     }
 
     @Override

@@ -2,7 +2,7 @@ package io.pgbaton.notifier.email;
 
 import java.util.Map;
 
-/// The plain text of a mail: a sentence, then names and values in two columns.
+/// Renders the plain-text body of an email: a summary followed by a two-column table.
 final class PlainText {
 
     private static final int WIDTH = 76;

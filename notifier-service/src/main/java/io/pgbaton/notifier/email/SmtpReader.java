@@ -17,18 +17,18 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// Reads the section `smtp`.
+/// Parses the `smtp` section.
 public final class SmtpReader {
 
     public static final List<KnownKey> KEYS = List.of(
-            KnownKey.text("host", "the server that mail leaves through"),
+            KnownKey.text("host", "host name of the SMTP server"),
             new KnownKey("port", KnownKey.Form.NUMBER, "default 587; 465 with tls: implicit"),
-            KnownKey.text("tls", "required (STARTTLS or nothing is sent, the default), optional, disabled or implicit"),
-            KnownKey.text("user", "leave out user and password when the server asks for none"),
-            KnownKey.text("password", "a reference, such as ${env:PGBATON_SMTP_PASSWORD}"),
-            KnownKey.text("password-file", "a file with it, instead"),
-            KnownKey.text("from", "the address that mail comes from"),
-            KnownKey.text("trust-file", "certificate authorities in PEM that count instead of the Java runtime's"));
+            KnownKey.text("tls", "required (STARTTLS is mandatory; the default), optional, disabled or implicit"),
+            KnownKey.text("user", "user name; omit user and password if the server needs no authentication"),
+            KnownKey.text("password", "reference to the password, such as ${env:PGBATON_SMTP_PASSWORD}"),
+            KnownKey.text("password-file", "file that contains the password; an alternative to password"),
+            KnownKey.text("from", "sender address"),
+            KnownKey.text("trust-file", "CA certificates (PEM) to trust instead of the JVM's trust store"));
 
     private final SecretReader secrets;
 
@@ -47,18 +47,18 @@ public final class SmtpReader {
         return Optional.of(new Smtp(server, login(smtp), address(smtp.at("from"))));
     }
 
-    /// An address as mail programs take it, alone or as `name <address>`.
+    /// Parses an email address, either bare or as `name <address>`.
     static String address(Section section) throws InvalidSubscriptions {
         String text = section.text();
         try {
             InternetAddress[] parsed = InternetAddress.parse(text, true);
             boolean hasHost = parsed.length == 1 && parsed[0].getAddress().indexOf('@') > 0;
             if (!hasHost) {
-                throw section.wrong("\"" + text + "\" is not one mail address, like dba@example.com");
+                throw section.wrong("\"" + text + "\" must be a single email address, such as dba@example.com");
             }
             return text;
         } catch (AddressException e) {
-            throw section.wrong("\"" + text + "\" is not a mail address, like dba@example.com");
+            throw section.wrong("\"" + text + "\" is not a valid email address, such as dba@example.com");
         }
     }
 
@@ -66,12 +66,12 @@ public final class SmtpReader {
         Section inline = smtp.at("password");
         Section file = smtp.at("password-file");
         if (inline.isThere() && file.isThere()) {
-            throw smtp.wrong("password and password-file exclude each other");
+            throw smtp.wrong("password and password-file are mutually exclusive");
         }
         Optional<String> user = smtp.at("user").optionalText();
         boolean hasPassword = inline.isThere() || file.isThere();
         if (user.isPresent() != hasPassword) {
-            throw smtp.wrong("a login is user and password (or password-file), or none of them");
+            throw smtp.wrong("user and password (or password-file) must be set together");
         }
         if (user.isEmpty()) {
             return Optional.empty();
@@ -91,7 +91,7 @@ public final class SmtpReader {
             PemAuthorities.sockets(pem);
             return pem;
         } catch (GeneralSecurityException e) {
-            throw file.wrong("the file " + file.text() + " holds no certificates in PEM");
+            throw file.wrong("the file " + file.text() + " does not contain PEM certificates");
         }
     }
 

@@ -1,4 +1,4 @@
-/// The channel for people: an event as a mail, sent over SMTP.
+/// The email receiver: renders events as messages and sends them over SMTP.
 @NullMarked
 package io.pgbaton.notifier.email;
 

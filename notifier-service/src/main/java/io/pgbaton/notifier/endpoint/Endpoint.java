@@ -7,31 +7,29 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
-/// How a target is reached: a record of its channel, in the channel's own package. Secrets stay out of
-/// `toString`.
+/// A configured destination for notifications. Implementations must keep secrets out of `toString`.
 public interface Endpoint {
 
     Target target();
 
-    /// A word for where it leads that gives nothing away: a disabled endpoint comes back when this changes.
+    /// Returns an opaque identifier of the destination. A disabled receiver is re-enabled when it changes.
     String fingerprint();
 
-    /// How many deliveries it takes in a second; 0: as many as there are. People are spoken to in a rhythm of
-    /// their own.
+    /// Returns the rate limit in deliveries per second, or 0 for none. Human-facing receivers use grouping instead.
     default int perSecond() {
         return 0;
     }
 
-    /// What a receiver gets, for a person to look at: `head` are headers and what else stands before `body`.
+    /// A message rendered for display. `head` holds the headers and other metadata.
     record Preview(Map<String, String> head, String body) {}
 
-    /// What it would be told, without telling it. Secrets may still stand in it.
+    /// Renders the message without sending it. The result may contain secrets.
     Preview preview(HttpEndpoint.Telling telling);
 
-    /// Makes one attempt, and gives up within `transport.patience()`. Retries are not its business.
+    /// Makes one attempt, limited by the transport's timeout. The caller handles retries.
     AttemptOutcome deliver(Delivery delivery, Transport transport) throws InterruptedException;
 
-    /// Begins the same attempt and waits for nothing. Empty when that cannot be, now or ever.
+    /// Starts a non-blocking attempt. Returns empty if that is not possible.
     default Optional<CompletionStage<AttemptOutcome>> begin(Delivery delivery, Transport transport) {
         return Optional.empty();
     }

@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/// How every target of the subscriptions is reached. Looked up at each attempt, so that a new address or secret
-/// also serves what is already waiting, and no secret is ever stored with a delivery.
+/// The configured receivers by ID. A receiver is looked up on each attempt, so a changed address or secret applies
+/// to queued deliveries, and secrets are never stored with a delivery.
 public record EndpointDirectory(Map<Target, Endpoint> endpoints, Optional<Smtp> smtp, Optional<URI> page) {
 
     public EndpointDirectory {
@@ -26,7 +26,7 @@ public record EndpointDirectory(Map<Target, Endpoint> endpoints, Optional<Smtp> 
         return Optional.ofNullable(endpoints.get(target));
     }
 
-    /// The programs that take only so many deliveries in a second.
+    /// Returns the rate limits of automated receivers.
     public Map<Target, Integer> perSecond() {
         Map<Target, Integer> rates = new HashMap<>();
         endpoints.forEach((target, endpoint) -> {
@@ -37,7 +37,7 @@ public record EndpointDirectory(Map<Target, Endpoint> endpoints, Optional<Smtp> 
         return rates;
     }
 
-    /// Where what is told can be read and changed under way: without TLS, and not on this host.
+    /// Returns the remote addresses that are used without TLS.
     public List<String> unprotected() {
         Stream<String> posted = endpoints.values().stream()
                 .filter(HttpEndpoint.class::isInstance)
@@ -57,29 +57,29 @@ public record EndpointDirectory(Map<Target, Endpoint> endpoints, Optional<Smtp> 
         return host.matches("localhost|127\\.[0-9.]+|\\[?::1]?");
     }
 
-    /// Where more stands about a cluster.
+    /// Returns the link to a cluster in the web UI.
     public Optional<URI> link(ClusterId cluster) {
         return Transport.link(page, cluster);
     }
 
-    /// Makes one attempt at a delivery, by the way its target needs.
+    /// Makes one delivery attempt.
     public AttemptOutcome deliver(Delivery delivery, Transport transport) throws InterruptedException {
         Optional<Endpoint> endpoint = of(delivery.target());
         if (endpoint.isEmpty()) {
-            return new AttemptOutcome.Refused("the subscriptions file names this target no more");
+            return new AttemptOutcome.Refused("the receiver was removed from the subscriptions");
         }
         return endpoint.get().deliver(delivery, transport.as(this));
     }
 
-    /// Makes one attempt at several to one target, which takes them so.
+    /// Makes one attempt to deliver a batch to a receiver that supports batches.
     public AttemptOutcome deliver(List<Delivery> all, Transport transport) throws InterruptedException {
         Target target = all.getFirst().target();
         return endpoints.get(target) instanceof BatchEndpoint endpoint
                 ? endpoint.deliver(all, transport.as(this))
-                : new AttemptOutcome.Refused("the subscriptions file names this target no more");
+                : new AttemptOutcome.Refused("the receiver was removed from the subscriptions");
     }
 
-    /// Tells receivers that forget of all that is open and concerns them.
+    /// Re-sends the matching open incidents to every receiver whose alerts expire.
     public void remind(Function<Target, List<Notice>> open, Transport transport) throws InterruptedException {
         for (Endpoint endpoint : endpoints.values()) {
             if (endpoint instanceof Forgetful forgetful) {

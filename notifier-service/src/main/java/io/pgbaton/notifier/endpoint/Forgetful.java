@@ -3,9 +3,9 @@ package io.pgbaton.notifier.endpoint;
 import io.pgbaton.notifier.incident.Notice;
 import java.util.List;
 
-/// An endpoint that takes for over what it is not told again.
+/// A receiver that resolves an alert unless it is re-sent periodically.
 public interface Forgetful extends Endpoint {
 
-    /// Tells it of all that is `open`, once; one that is away hears of it the next time.
+    /// Sends all `open` alerts once. A failure is covered by the next resend.
     void remind(List<Notice> open, Transport transport) throws InterruptedException;
 }

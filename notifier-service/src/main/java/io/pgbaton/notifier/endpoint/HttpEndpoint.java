@@ -11,15 +11,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/// An endpoint that is told of a delivery by one HTTP request. What stands in it is a function of the delivery,
-/// so that it can be looked at without being sent.
+/// A receiver that gets one HTTP request per delivery. The request is a pure function of the delivery, so it can be
+/// previewed.
 public interface HttpEndpoint extends Endpoint {
 
     HttpAddress address();
 
     Post post(Telling telling);
 
-    /// One attempt to tell of a delivery: `at` is the world's time, `link` leads to where more stands.
+    /// The input for rendering one attempt. `at` is the wall-clock time and `link` points to the web UI.
     record Telling(Delivery delivery, Instant at, Optional<URI> link) {
 
         public Notice notice() {

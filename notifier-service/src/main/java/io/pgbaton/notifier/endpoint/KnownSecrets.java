@@ -8,15 +8,14 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArraySet;
 
-/// All secrets that the subscriptions refer to, so that none is shown: a receiver may repeat in its answer what
-/// it was sent.
+/// Masks all secrets that the subscriptions reference. A receiver may echo a secret in its response.
 public final class KnownSecrets {
 
     private static final String STARS = "***";
-    /// A shorter one stands in many texts by chance.
+    /// Shorter values would match unrelated text.
     private static final int SHORTEST = 6;
 
-    /// A part of a path that is as long may be a key by itself.
+    /// A URL path segment of at least this length may be a secret by itself.
     private static final int SHORTEST_PART = 16;
 
     private final Set<String> secrets = new CopyOnWriteArraySet<>();
@@ -34,7 +33,7 @@ public final class KnownSecrets {
         } else if (secret.matches("wh(sec|sk)_.*")) {
             secrets.add(secret.substring(secret.indexOf('_') + 1));
         }
-        // as it stands in JSON
+        // Also mask the JSON-escaped form.
         secrets.add(secret.replace("\\", "\\\\").replace("\"", "\\\""));
         longestFirst = secrets.stream()
                 .sorted(Comparator.comparing(String::length).reversed())
@@ -56,7 +55,7 @@ public final class KnownSecrets {
         return STARS;
     }
 
-    /// The text with stars for each of them, also for one that is cut off at its end.
+    /// Replaces every secret with asterisks, including one that is truncated at the end of the text.
     public String masked(String text) {
         String masked = text;
         for (String secret : longestFirst) {
@@ -74,7 +73,7 @@ public final class KnownSecrets {
         return text;
     }
 
-    /// The same outcome, in words that may stand in a log.
+    /// Returns the outcome with secrets masked in its reply.
     public AttemptOutcome masked(AttemptOutcome outcome) {
         String reply = masked(outcome.reply());
         if (reply.equals(outcome.reply())) {

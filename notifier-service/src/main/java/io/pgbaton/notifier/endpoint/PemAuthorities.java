@@ -11,7 +11,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManagerFactory;
 
-/// TLS that trusts the certificates of a PEM file and no others.
+/// Creates TLS sockets that trust only the certificates in a PEM file.
 public final class PemAuthorities {
 
     private PemAuthorities() {}
@@ -34,11 +34,11 @@ public final class PemAuthorities {
                 store.setCertificateEntry("authority-" + number++, each);
             }
             if (number == 0) {
-                throw new GeneralSecurityException("no certificate in it");
+                throw new GeneralSecurityException("the PEM text contains no certificate");
             }
             return store;
         } catch (IOException e) {
-            throw new GeneralSecurityException("no certificate can be read from it", e);
+            throw new GeneralSecurityException("cannot parse the PEM certificates", e);
         }
     }
 }

@@ -4,14 +4,14 @@ import io.pgbaton.contracts.ClusterEvent;
 import io.pgbaton.contracts.request.Request;
 import io.pgbaton.notifier.delivery.AttemptOutcome;
 
-/// The way out by Kafka.
+/// Writes records to Kafka.
 public interface RecordWriter {
 
-    /// Writes an event to a topic as it stands on the bus: a CloudEvent in binary mode, keyed by cluster.
+    /// Writes an event to a topic in the format of the events topic: a binary-mode CloudEvent keyed by cluster.
     AttemptOutcome write(String topic, ClusterEvent event);
 
-    /// Asks the failover service for something, as operators do.
+    /// Submits an operator request to the failover service.
     default AttemptOutcome ask(Request request) {
-        return new AttemptOutcome.Refused("there is no way to ask for anything");
+        return new AttemptOutcome.Refused("this writer does not support operator requests");
     }
 }

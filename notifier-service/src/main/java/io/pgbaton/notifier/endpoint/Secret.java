@@ -3,7 +3,7 @@ package io.pgbaton.notifier.endpoint;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-/// Bytes that must not be seen: it shows itself as stars, wherever it is printed.
+/// A secret value that prints as asterisks.
 public final class Secret {
 
     private final byte[] bytes;

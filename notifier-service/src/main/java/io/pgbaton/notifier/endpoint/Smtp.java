@@ -2,18 +2,18 @@ package io.pgbaton.notifier.endpoint;
 
 import java.util.Optional;
 
-/// The server that mail leaves through.
+/// The settings of the outgoing SMTP server.
 public record Smtp(Server server, Optional<Login> login, String from) {
 
-    /// `trusted` is the text of a PEM file of certificate authorities; empty: those of the Java runtime.
+    /// `trusted` holds CA certificates in PEM format. If it is empty, the JVM's trust store is used.
     public record Server(String host, int port, Tls tls, String trusted) {}
 
     public record Login(String user, Secret password) {}
 
     public enum Tls {
-        /// STARTTLS, or nothing is sent.
+        /// Fail unless the server supports STARTTLS.
         REQUIRED,
-        /// STARTTLS when the server offers it.
+        /// Use STARTTLS if the server offers it.
         OPTIONAL,
         DISABLED,
         /// TLS from the first byte (port 465).

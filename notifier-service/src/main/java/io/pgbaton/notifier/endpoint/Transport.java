@@ -7,8 +7,8 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.Optional;
 
-/// What attempts use in common: how long one may take, the world's clock, the ways out by HTTP and by Kafka,
-/// and what the subscriptions say at this moment of the mail server and of the page that shows more.
+/// Resources shared by all attempts: the timeout, the wall clock, the HTTP and Kafka clients, and the current SMTP
+/// settings and web UI URL.
 public record Transport(Duration patience, Clock clock, Ways ways, Optional<Smtp> smtp, Optional<URI> page) {
 
     public record Ways(HttpSender http, RecordWriter records) {}
@@ -21,7 +21,7 @@ public record Transport(Duration patience, Clock clock, Ways ways, Optional<Smtp
         return new Transport(patience, clock, ways, directory.smtp(), directory.page());
     }
 
-    /// Where more stands about a cluster; empty when the subscriptions name no page.
+    /// Returns the link to a cluster in the web UI, or empty if `page` is not configured.
     public Optional<URI> link(ClusterId cluster) {
         return link(page, cluster);
     }

@@ -1,4 +1,4 @@
-/// How each target of the subscriptions is reached: addresses, secrets, the mail server.
+/// The receiver interfaces and what implementations share: transport, secrets and acknowledgment callbacks.
 @NullMarked
 package io.pgbaton.notifier.endpoint;
 

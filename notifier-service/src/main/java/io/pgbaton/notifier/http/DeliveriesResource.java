@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 import javax.sql.DataSource;
 
-/// The delivery log, newest first.
+/// Lists the delivery log, newest first.
 @Path("/api/v1/deliveries")
 public class DeliveriesResource {
 
@@ -37,7 +37,7 @@ public class DeliveriesResource {
     public Response deliveries(@Context UriInfo asked, @Context HttpHeaders headers) {
         String state = ListAnswer.parameter(asked, "state");
         if (!state.isEmpty() && !STATES.contains(state)) {
-            return error(Response.Status.BAD_REQUEST, "state=" + state + " is none: " + String.join(", ", STATES));
+            return error(Response.Status.BAD_REQUEST, "Invalid state=" + state + "; allowed values are " + String.join(", ", STATES));
         }
         ListQuestion page;
         try {
@@ -55,7 +55,7 @@ public class DeliveriesResource {
         } catch (LogUnavailable e) {
             return error(
                     Response.Status.SERVICE_UNAVAILABLE,
-                    "the history database is away, deliveries go on without it: " + e.getMessage());
+                    "The history database is unavailable; deliveries continue without it: " + e.getMessage());
         }
     }
 

@@ -5,7 +5,7 @@ import org.eclipse.microprofile.health.HealthCheck;
 import org.eclipse.microprofile.health.HealthCheckResponse;
 import org.eclipse.microprofile.health.Liveness;
 
-/// Alive while its threads go round; neither Kafka nor the database nor a receiver can make it otherwise.
+/// Reports whether the worker threads are running. Outages of Kafka, the database or a receiver do not affect it.
 @Liveness
 public class LivenessCheck implements HealthCheck {
 

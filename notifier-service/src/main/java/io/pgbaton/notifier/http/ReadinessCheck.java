@@ -5,7 +5,7 @@ import org.eclipse.microprofile.health.HealthCheck;
 import org.eclipse.microprofile.health.HealthCheckResponse;
 import org.eclipse.microprofile.health.Readiness;
 
-/// Ready once events are read. Without the history database it is ready too: it delivers.
+/// Reports whether events are being consumed. The notifier stays ready without the history database.
 @Readiness
 public class ReadinessCheck implements HealthCheck {
 

@@ -1,4 +1,4 @@
-/// The service's own HTTP interface and health.
+/// The delivery log route and the health checks.
 @NullMarked
 package io.pgbaton.notifier.http;
 
