@@ -132,6 +132,6 @@ final class EmailChannel {
     }
 
     private static String oneLine(@Nullable String text) {
-        return text == null ? "no answer" : text.replaceAll("\\s+", " ").strip();
+        return text == null ? "no response" : text.replaceAll("\\s+", " ").strip();
     }
 }

@@ -6,16 +6,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/// What follows from something else that is wrong in the same cluster, and is no news beside it.
+/// Inhibits notifications for an incident that is a consequence of another incident in the same cluster.
 public final class Causes {
 
-    /// No further apart do a cause and what follows from it begin.
+    /// An incident inhibits another only if they started within this time of each other.
     private static final Duration TOGETHER = Duration.ofMinutes(5);
 
-    /// The monitor resolves a finding a minute after it has gone, and so long after its cause.
+    /// The monitor resolves a finding one minute after it clears, so inhibition must outlast the source incident.
     private static final Duration FOUND_STILL = Duration.ofMinutes(2);
 
-    /// The findings that say no more than that the primary is lost, or what that does to the others.
+    /// Findings that only restate the loss of the primary or its effect on the other nodes.
     private static final Set<String> OF_LOST_PRIMARY = Set.of(
             "no_primary",
             "cluster_halted",
@@ -26,13 +26,13 @@ public final class Causes {
             "standby_detached",
             "no_electable_standby");
 
-    /// Likewise of a node that is down.
+    /// Findings that only restate that a node is down.
     private static final Set<String> OF_NODE_DOWN =
             Set.of("node_silent", "standby_down", "standby_detached", "standby_lagging");
 
     private Causes() {}
 
-    /// The first of `others` that lasts, began about the same time and explains it.
+    /// Returns the first of `others` that is active, started at about the same time and inhibits the incident.
     public static Optional<Incident> of(Incident effect, List<Incident> others, Instant now) {
         return others.stream()
                 .filter(cause -> lasts(cause, effect, now) && beganTogether(cause, effect) && explains(cause, effect))
@@ -59,7 +59,7 @@ public final class Causes {
                     case PRIMARY_LOST -> false;
                     case NODE_DOWN, SERVER_DEGRADED -> lost;
                     case STANDBY_DETACHED -> lost || (down && isAtEitherEnd(cause.node(), effect));
-                    // none is left: each one that is down is missing there
+                    // No synchronous standby is left, so any node that is down contributes to it.
                     case NO_SYNCHRONOUS_STANDBY -> lost || down;
                     case FINDING -> explainsFinding(cause, effect.key().part(0), effect.node());
                 })
@@ -81,7 +81,7 @@ public final class Causes {
                 .orElse(false);
     }
 
-    /// The standby itself, or its upstream, whose event it is.
+    /// Whether the node is the detached standby or the upstream that reported it.
     private static boolean isAtEitherEnd(String node, Incident detached) {
         return node.equals(detached.node()) || node.equals(IncidentKey.node(detached.latest()));
     }

@@ -8,19 +8,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/// The incidents that an event ends besides the one that it is about. There may be several, and a message is about
-/// one: so each is declared over by an event of its own, which is on no bus and the same each time.
+/// Finds the incidents that an event resolves in addition to its own. A message covers one incident, so each gets a
+/// synthetic, deterministic resolution event that is not published to Kafka.
 public final class Endings {
 
     private static final Set<EventKind> LEAVES = Set.of(EventKind.STANDBY_UNREGISTER, EventKind.WITNESS_UNREGISTER);
 
-    /// Who missed it will not tell that it is back: it streams from another one now, or is the primary.
+    /// After these events the former upstream never reports a reconnect: the standby follows another node or is the
+    /// primary.
     private static final Set<EventKind> MOVES_ON = Set.of(
             EventKind.STANDBY_FOLLOW, EventKind.FAILOVER_FOLLOW, EventKind.NODE_REJOIN, EventKind.STANDBY_PROMOTE);
 
     private Endings() {}
 
-    /// `known` are the last incidents of their keys, of any clusters; `position` is the event's.
+    /// Returns the resolutions. `known` holds the latest incident for each key and may span clusters.
     public static List<Notice> of(ClusterEvent event, EventPosition position, Collection<Incident> known) {
         boolean leaves = event.knownKind().filter(LEAVES::contains).isPresent();
         boolean movesOn = event.knownKind().filter(MOVES_ON::contains).isPresent();
@@ -30,7 +31,7 @@ public final class Endings {
         }
         return known.stream()
                 .filter(incident -> incident.key().cluster().equals(event.cluster()))
-                // the monitor ends its findings itself
+                // The monitor resolves its own findings.
                 .filter(incident ->
                         leaves ? !incident.is(IncidentKind.FINDING) : incident.is(IncidentKind.STANDBY_DETACHED))
                 .filter(incident -> incident.node().equals(node) && isEnded(incident, event, position))
@@ -39,12 +40,12 @@ public final class Endings {
                         EventKind.INCIDENT_RESOLVED,
                         id(event, incident),
                         event.at(),
-                        incident.key() + " is over: " + event.outcome().details(),
+                        incident.key() + " is resolved: " + event.outcome().details(),
                         incident.is(IncidentKind.STANDBY_DETACHED) ? Map.of(Incident.STANDBY, node) : Map.of())))
                 .toList();
     }
 
-    /// An event that is read again ends what it ended then, and nothing that came after it.
+    /// A re-read event resolves the same incidents as the first time, and none that opened later.
     private static boolean isEnded(Incident incident, ClusterEvent event, EventPosition position) {
         return incident.isOver()
                 ? incident.latest().id().equals(id(event, incident))

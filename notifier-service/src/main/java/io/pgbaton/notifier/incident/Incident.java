@@ -9,15 +9,14 @@ import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Something that is wrong with a cluster, from when it began to when it is over. `latest` is the last event about it.
+/// A problem in a cluster, tracked from its start to its resolution. `latest` is the most recent event about it.
 public record Incident(String id, IncidentKey key, Status status, Course course, ClusterEvent latest) {
 
-    /// Where the events of an upstream say which standby they mean.
+    /// The data field in which an upstream's event identifies the standby.
     static final String STANDBY = "standby_node";
 
     public enum Status {
         OPEN,
-        /// Somebody has taken it on.
         ACKNOWLEDGED,
         RESOLVED;
 
@@ -26,8 +25,8 @@ public record Incident(String id, IncidentKey key, Status status, Course course,
         }
     }
 
-    /// `since` it began, when it was `over` last, how many `times` it came, what it began as, and up to
-    /// which event all this is known.
+    /// When the incident started and was last resolved, how often it occurred, its initial state, and the position
+    /// of the last event applied to it.
     public record Course(Instant since, @Nullable Instant over, int times, Outset outset, EventPosition known) {}
 
     public boolean isOver() {
@@ -38,7 +37,7 @@ public record Incident(String id, IncidentKey key, Status status, Course course,
         return key.what().equals(kind.wireName());
     }
 
-    /// An event that names it: somebody takes it on, or it is declared over.
+    /// Creates an acknowledgment or resolution event that references this incident.
     public ClusterEvent event(EventKind kind, String eventId, Instant at, String details, Map<String, String> facts) {
         Map<String, String> data = new HashMap<>(facts);
         data.putAll(key.facts());
@@ -51,7 +50,8 @@ public record Incident(String id, IncidentKey key, Status status, Course course,
                 .labelled(latest.labels());
     }
 
-    /// The id of the node that it is about; empty when that is the cluster, or nobody said it.
+    /// Returns the ID of the affected node, or an empty string if the incident is cluster-wide or the node is
+    /// unknown.
     String node() {
         return IncidentKind.named(key.what())
                 .map(kind -> switch (kind) {

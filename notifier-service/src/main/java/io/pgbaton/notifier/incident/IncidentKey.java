@@ -8,12 +8,11 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// What is wrong with what: the same each time it happens. `what` is an [IncidentKind]'s name, or for what just
-/// passes the event's; `about` tells apart what can be wrong several times in one cluster, and is empty where
-/// it cannot.
+/// Identifies a recurring problem. `what` is the name of an [IncidentKind], or the event type for a one-off event.
+/// `about` distinguishes several instances in one cluster, and is empty if there can be only one.
 public record IncidentKey(ClusterId cluster, String what, String about) {
 
-    /// Of one alert for many incidents in the fleet at once.
+    /// The key of a grouped alert that covers many incidents.
     public static final IncidentKey MANY = new IncidentKey(ClusterId.FLEET, "many_incidents", "");
 
     private static final String WHAT = "incident_what";
@@ -44,18 +43,18 @@ public record IncidentKey(ClusterId cluster, String what, String about) {
         return new IncidentKey(event.cluster(), event.subject().kind(), node(event));
     }
 
-    /// The one that an event names.
+    /// Returns the key that an acknowledgment or resolution event references.
     static IncidentKey named(ClusterEvent event) {
         return new IncidentKey(event.cluster(), fact(event, WHAT), fact(event, ABOUT));
     }
 
-    /// Of `about`, between its slashes.
+    /// Returns a slash-separated segment of `about`.
     String part(int index) {
         String[] parts = about.split("/", -1);
         return index < parts.length ? parts[index] : "";
     }
 
-    /// How an event names it.
+    /// Returns the data fields with which an event references this key.
     public Map<String, String> facts() {
         return Map.of(WHAT, what, ABOUT, about);
     }
@@ -69,13 +68,13 @@ public record IncidentKey(ClusterId cluster, String what, String about) {
         return event.outcome().data().getOrDefault(name, "");
     }
 
-    /// The event is the upstream's; the standby's name stands in its sentence only.
+    /// The upstream emits the event, and the standby's name appears only in its details text.
     private static String standby(ClusterEvent event) {
         Matcher named = STANDBY.matcher(event.outcome().details());
         return named.matches() ? named.group(1) : "";
     }
 
-    /// For receivers that know an incident again by a text: `orders/node_down/2`. At most 250 characters.
+    /// Returns a deduplication key of at most 250 characters, such as `orders/node_down/2`.
     public String text() {
         return cluster + "/" + PrintableText.shortened(what, 60) + (about.isEmpty() ? "" : "/" + about);
     }

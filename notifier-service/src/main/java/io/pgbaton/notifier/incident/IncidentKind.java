@@ -9,9 +9,9 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 
-/// What can be wrong for some time, and which events begin and end it. Its severity is one for all of its events:
-/// receivers know an incident again by it.
-@SuppressWarnings("ImmutableEnumChecker") // nobody gets at the sets that are wrapped
+/// The types of incident and the events that open and resolve them. All events of an incident share one severity,
+/// because receivers use it to identify the alert.
+@SuppressWarnings("ImmutableEnumChecker") // The wrapped sets are never exposed.
 public enum IncidentKind {
     PRIMARY_LOST(
             Severity.CRITICAL,
@@ -30,30 +30,30 @@ public enum IncidentKind {
                             EventKind.PRIMARY_REGISTER))),
     NODE_DOWN(
             Severity.ERROR,
-            "a server is out of service",
+            "a server is down or fenced",
             new Signs(
                     EnumSet.of(EventKind.SERVER_DOWN, EventKind.STANDBY_FAILURE, EventKind.NODE_FENCED),
                     EnumSet.of(EventKind.SERVER_UP, EventKind.STANDBY_RECOVERY, EventKind.NODE_REJOIN))),
     STANDBY_DETACHED(
             Severity.WARNING,
-            "a standby does not stream from its upstream",
+            "a standby is not streaming from its upstream",
             new Signs(
                     EnumSet.of(EventKind.CHILD_NODE_DISCONNECT),
                     EnumSet.of(EventKind.CHILD_NODE_RECONNECT, EventKind.CHILD_NODE_NEW_CONNECT))),
     SERVER_DEGRADED(
             Severity.WARNING,
-            "a server lives and something is wrong with it",
+            "a server is running but degraded",
             new Signs(
                     EnumSet.of(EventKind.SERVER_DEGRADED, EventKind.AGENT_TURNED_AWAY),
                     EnumSet.of(EventKind.SERVER_RESTORED))),
     NO_SYNCHRONOUS_STANDBY(
             Severity.WARNING,
-            "commits wait for no standby, or for ever",
+            "no synchronous standby is available, so commits are asynchronous or blocked",
             new Signs(EnumSet.of(EventKind.SYNCHRONOUS_DEGRADED), EnumSet.of(EventKind.SYNCHRONOUS_CHANGED))),
-    /// Any of the monitor's. Each has the severity of the event that opened it.
+    /// Any finding of the monitor. It has the severity of the event that opened it.
     FINDING(
             Severity.WARNING,
-            "something is wrong, or will be, and has lasted",
+            "the monitor reported a persistent or impending problem",
             new Signs(EnumSet.of(EventKind.FINDING_OPENED), EnumSet.of(EventKind.FINDING_RESOLVED)));
 
     private final String wireName = name().toLowerCase(Locale.ROOT);
@@ -61,7 +61,7 @@ public enum IncidentKind {
     private final String meaning;
     private final Signs signs;
 
-    /// The events by which it is known to begin and to end.
+    /// The events that open and resolve an incident.
     private record Signs(Set<EventKind> begins, Set<EventKind> ends) {
 
         private Signs {
@@ -76,7 +76,7 @@ public enum IncidentKind {
         this.signs = signs;
     }
 
-    /// Nothing is waited for before it is told: each event of it counts.
+    /// Whether every event is notified immediately, without a grace or settle period.
     public boolean isUrgent() {
         return this == PRIMARY_LOST;
     }
@@ -89,12 +89,12 @@ public enum IncidentKind {
         return meaning;
     }
 
-    /// The events that say it is there; the first of them opens an incident.
+    /// Returns the events that indicate this problem. The first one to occur opens an incident.
     public Set<EventKind> begins() {
         return signs.begins();
     }
 
-    /// As receivers see it: lower case with underscores, like events.
+    /// Returns the name that receivers see, in lower case with underscores.
     public String wireName() {
         return wireName;
     }

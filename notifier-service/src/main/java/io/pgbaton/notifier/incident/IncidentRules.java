@@ -5,15 +5,15 @@ import java.time.Instant;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// What events make of incidents. `grace` is how long something has to be wrong before people hear of it,
-/// `settle` how long it has to be over: what comes back within that time was not over. Neither counts for what
-/// is urgent.
+/// The incident state machine. `grace` is how long a problem must last before people are notified. `settle` is how
+/// long it must stay cleared; a recurrence within that time reopens the same incident. Neither applies to urgent
+/// incidents.
 public record IncidentRules(Duration grace, Duration settle) {
 
-    /// What an event turned out to mean, and the incident after it; none where there is none.
+    /// The classified event and the updated incident, which is empty if no incident changed.
     public record Step(Notice notice, Optional<Incident> incident) {}
 
-    /// `notice` is what the event says by itself, `known` the last incident of its key, `position` the event's.
+    /// Applies an event, classified without context, to `known`, the latest incident with the same key.
     public Step apply(Notice said, Optional<Incident> known, EventPosition position, Instant now) {
         Incident incident = known.orElse(null);
         Notice notice = incident == null || (incident.isOver() && isSettled(incident, now))
@@ -32,13 +32,13 @@ public record IncidentRules(Duration grace, Duration settle) {
         };
     }
 
-    /// When partitions are added, a cluster's events go on in another one.
+    /// Compares partitions too, because a cluster's events can move when partitions are added.
     static boolean isKnown(EventPosition position, Incident incident) {
         EventPosition known = incident.course().known();
         return position.partition() == known.partition() && position.offset() <= known.offset();
     }
 
-    /// An event that was read before, and means what it meant then.
+    /// Classifies a re-read event in the same way as the first time.
     private static Turn again(Notice notice, Incident incident) {
         if (notice.turn() != Turn.OPENS) {
             return notice.turn();
@@ -73,7 +73,7 @@ public record IncidentRules(Duration grace, Duration settle) {
                 new Incident(known.id(), known.key(), Incident.Status.RESOLVED, course, notice.event()));
     }
 
-    /// A second one is no news.
+    /// Ignores repeated acknowledgments.
     private static Step acknowledge(Notice notice, @Nullable Incident known, EventPosition position) {
         if (known == null || known.status() != Incident.Status.OPEN) {
             return new Step(notice.as(Turn.PASSES, ""), Optional.empty());
@@ -81,7 +81,7 @@ public record IncidentRules(Duration grace, Duration settle) {
         Incident.Course before = known.course();
         Incident.Course course =
                 new Incident.Course(before.since(), before.over(), before.times(), before.outset(), position);
-        // what is wrong is still what the event before said
+        // Keep the previous event, which describes the problem.
         return step(
                 notice,
                 Turn.ACKNOWLEDGES,
@@ -105,7 +105,7 @@ public record IncidentRules(Duration grace, Duration settle) {
         return isUrgent(what) ? Duration.ZERO : settle;
     }
 
-    /// How long people are not told of it, in case it does not last.
+    /// Returns how long to delay notifying people, in case the change is transient.
     public Duration delay(Notice notice) {
         return switch (notice.turn()) {
             case OPENS, UPDATES -> isUrgent(notice.key().what()) ? Duration.ZERO : grace;

@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// An event and what it means for the incident it is about. `incident` is that one's id; empty when it is about
-/// none, or when nobody knows what was open. `outset` is null until somebody has looked what that began as.
+/// An event together with its effect on an incident. `incident` is the incident's ID, or empty if there is none or
+/// the open incidents are unknown. `initialState` is null until the incident has been looked up.
 public record Notice(
         ClusterEvent event,
         Turn turn,
@@ -21,7 +21,7 @@ public record Notice(
         this(event, turn, key, incident, null);
     }
 
-    /// By the event alone, without knowing what is open.
+    /// Classifies an event without considering open incidents.
     public static Notice of(ClusterEvent event) {
         return event.knownKind().map(kind -> of(event, kind)).orElseGet(() -> passing(event));
     }
@@ -37,7 +37,7 @@ public record Notice(
             return new Notice(event, Turn.ACKNOWLEDGES, IncidentKey.of(IncidentKind.PRIMARY_LOST, event), "");
         }
         if (kind == EventKind.NODE_REJOIN && !event.outcome().successful()) {
-            // the node is as down as it was
+            // A failed rejoin leaves the node down.
             return passing(event);
         }
         return IncidentKind.begunBy(kind)
@@ -51,18 +51,18 @@ public record Notice(
         return new Notice(event, Turn.PASSES, IncidentKey.passing(event), "");
     }
 
-    /// The same event, as what is open has it.
+    /// Returns a copy with the transition and incident ID that the open incidents imply.
     public Notice as(Turn known, String of) {
         return known == Turn.PASSES ? passing(event) : new Notice(event, known, key, of, outset);
     }
 
-    /// About something that began so.
+    /// Returns a copy with the incident's initial state.
     public Notice from(Outset known) {
         return new Notice(event, turn, key, incident, known);
     }
 
-    /// With the labels that events about the same thing had: whoever heard by them that it began hears that it
-    /// is over, whoever tells it.
+    /// Adds the labels of the incident's earlier events, so that a route that matched the alert also matches its
+    /// resolution, whichever component emits it.
     Notice labelled(Map<String, String> before) {
         if (event.labels().entrySet().containsAll(before.entrySet())) {
             return this;
@@ -76,7 +76,7 @@ public record Notice(
         return IncidentKind.named(key.what());
     }
 
-    /// The incident's, whatever its single events are worth; an event's own when it is about none.
+    /// Returns the incident's severity, or the event's own if it has no incident.
     public Severity severity() {
         if (isFinding()) {
             return outset == null ? event.outcome().severity() : outset.severity();
@@ -88,7 +88,7 @@ public record Notice(
         return key.what().equals(IncidentKind.FINDING.wireName());
     }
 
-    /// The cluster's: the same for as long as the incident lasts.
+    /// Returns the cluster's labels, which are fixed for the duration of an incident.
     public Map<String, String> labels() {
         return outset == null ? event.labels() : outset.labels();
     }

@@ -4,8 +4,8 @@ import io.pgbaton.contracts.ClusterEvent;
 import io.pgbaton.contracts.Severity;
 import java.util.Map;
 
-/// What an incident began as: by which `event`, how bad that was, and which `labels` its cluster had then.
-/// Receivers know it again by these, so they stay whatever later events say.
+/// The opening event of an incident, its severity, and the cluster's labels at that time. Receivers identify the
+/// alert by these values, so later events do not change them.
 public record Outset(String event, Severity severity, Map<String, String> labels) {
 
     public Outset {

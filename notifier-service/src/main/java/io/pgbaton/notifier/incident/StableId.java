@@ -5,7 +5,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
-/// An id that depends on nothing but its parts: a restart, a lost database or another instance makes the same one.
+/// Derives deterministic IDs, which are the same across restarts, instances and the loss of the database.
 public final class StableId {
 
     private static final int BYTES = 16;
@@ -14,12 +14,12 @@ public final class StableId {
 
     public static String of(String prefix, String... parts) {
         try {
-            // a zero byte stands in none of the parts, so no two lists run together
+            // No input contains NUL, so the separator is unambiguous.
             byte[] digest = MessageDigest.getInstance("SHA-256")
                     .digest(String.join("\0", parts).getBytes(StandardCharsets.UTF_8));
             return prefix + HexFormat.of().formatHex(digest, 0, BYTES);
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java platform has SHA-256", e);
+            throw new IllegalStateException("Required algorithm is unavailable: SHA-256", e);
         }
     }
 }

@@ -2,24 +2,24 @@ package io.pgbaton.notifier.incident;
 
 import java.util.Locale;
 
-/// What an event does to the incident it is about.
+/// The effect of an event on its incident.
 public enum Turn {
     OPENS,
     UPDATES,
     RESOLVES,
-    /// Somebody has taken it on.
+    /// An operator acknowledged the incident.
     ACKNOWLEDGES,
-    /// It lasts, and nobody has taken it on.
+    /// The incident is still open and unacknowledged after the escalation delay.
     ESCALATES,
-    /// It happened and is over: there is no incident, and nothing to resolve.
+    /// A one-off event, which has no incident and needs no resolution.
     PASSES;
 
-    /// As the log has it.
+    /// Returns the value stored in the delivery log.
     public String wireName() {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /// One that this version does not know passes.
+    /// Parses a stored value. Unknown values map to `PASSES`.
     public static Turn named(String wireName) {
         for (Turn turn : values()) {
             if (turn.wireName().equals(wireName)) {
@@ -29,7 +29,7 @@ public enum Turn {
         return PASSES;
     }
 
-    /// True for what follows the beginning and tells nothing worse.
+    /// Whether this is an acknowledgment or a resolution.
     public boolean calms() {
         return this == RESOLVES || this == ACKNOWLEDGES;
     }

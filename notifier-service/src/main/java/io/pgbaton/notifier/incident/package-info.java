@@ -1,5 +1,4 @@
-/// What events are about: what is wrong with a cluster for some time, from when it begins to when it is over. Values
-/// only.
+/// The incident model: how events open, update and resolve incidents, and which incidents inhibit others. No I/O.
 @NullMarked
 package io.pgbaton.notifier.incident;
 

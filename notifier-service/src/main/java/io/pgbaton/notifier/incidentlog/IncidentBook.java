@@ -29,8 +29,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// The incidents as this instance knows them. The table counts, since another instance may have led a cluster's
-/// incidents on; while it is away, what was known last goes on in memory and is written down afterwards.
+/// Tracks incidents. The table is authoritative, because another instance may have updated a cluster's incidents.
+/// During a database outage the tracker works from its cache and saves the changes afterwards.
 public final class IncidentBook {
 
     private static final int MOST_REMEMBERED = 10_000;
@@ -52,13 +52,13 @@ public final class IncidentBook {
         this.deliveryLog = deliveryLog;
     }
 
-    /// What is known about an incident when a delivery is due.
+    /// The state of an incident and of its cluster's other incidents when a delivery is due.
     public record Around(Optional<Incident> incident, List<Incident> others, boolean heard) {}
 
-    /// What an event means for the incident that it is about, and the ends of others that come with it.
+    /// An event's effect on its own incident, and the resolutions of other incidents that it implies.
     public record Meaning(Notice notice, List<Notice> endings) {}
 
-    /// What each event turns out to mean, in their order; the same again when it is read again.
+    /// Classifies the events in order. Re-reading an event gives the same result.
     public synchronized List<Meaning> read(List<ReceivedRecord> records, ClusterLabels labels, Instant now) {
         lookUp(records.stream()
                 .flatMap(received -> received.event().stream())
@@ -81,7 +81,7 @@ public final class IncidentBook {
         return new Meaning(notice, endings);
     }
 
-    /// What may open an incident brings the labels that it is to keep.
+    /// Attaches the cluster's current labels to an event that may open an incident.
     private static Notice said(ClusterEvent event, ClusterLabels labels) {
         Notice said = Notice.of(event);
         return said.turn() == Turn.OPENS ? said.from(Outset.of(event, labels.of(event))) : said;
@@ -93,7 +93,7 @@ public final class IncidentBook {
             unsaved.put(incident.key(), incident);
             remembered.put(incident.key(), incident);
         });
-        // without the table nobody knows that nothing was open: whoever keeps an alert has to hear that it is over
+        // Without the table an incident may be open but unknown, so paging services must still get the resolution.
         boolean blind = step.notice().turn() == Turn.PASSES && !deliveryLog.isAvailable();
         return blind ? said : step.notice();
     }
@@ -113,7 +113,7 @@ public final class IncidentBook {
         }
     }
 
-    /// Writes down what is not yet; what cannot be is kept.
+    /// Saves pending changes. If that fails, they are kept for the next call.
     public synchronized void save() {
         if (unsaved.isEmpty() || !deliveryLog.isAvailable()) {
             return;
@@ -126,7 +126,8 @@ public final class IncidentBook {
         }
     }
 
-    /// Without the table everybody is taken to have heard of everything: better told twice than never.
+    /// Returns the context of a delivery. If the database is unavailable, it errs toward notifying, because a
+    /// duplicate is better than a missed message.
     public Around around(Delivery delivery) {
         String id = delivery.notice().incident();
         ClusterId cluster = delivery.event().cluster();
@@ -148,8 +149,8 @@ public final class IncidentBook {
         }
     }
 
-    /// A finding may be all that somebody hears of a matter, since it is worse or since he asked for findings only:
-    /// so nothing explains it but what he was told of.
+    /// A finding may be the only notification that a receiver gets about a problem, because of its severity or
+    /// event filter. So only incidents that the receiver was notified of can inhibit a finding.
     private static Around around(String id, List<Incident> incidents, Set<String> heard) {
         Optional<Incident> meant =
                 incidents.stream().filter(incident -> incident.id().equals(id)).findFirst();
@@ -163,8 +164,8 @@ public final class IncidentBook {
                 heard.contains(id));
     }
 
-    /// When the first of those was told who are told before an escalation; `MAX`: none of them was yet. Empty
-    /// when there are none, or nobody knows.
+    /// Returns when the first regular receiver of an escalating subscription was notified, or `MAX` if none has
+    /// been yet. Returns empty if there are no such deliveries or the database is unavailable.
     public Optional<Instant> toldBefore(Delivery escalation) {
         if (deliveryLog.isAvailable()) {
             try {
@@ -176,13 +177,13 @@ public final class IncidentBook {
         return Optional.empty();
     }
 
-    /// Whether the incident is over by now, as far as this instance has read.
+    /// Whether the incident is resolved, according to the events that this instance has read.
     public synchronized boolean isOver(Notice notice) {
         Incident known = remembered.get(notice.key());
         return known != null && known.id().equals(notice.incident()) && known.isOver();
     }
 
-    /// All that is open in the fleet, as it stands for a target; nothing while the table is away.
+    /// Returns the context of every open incident for a receiver, or an empty list if the database is unavailable.
     public List<Around> open(Target target, int most) {
         if (!deliveryLog.isAvailable()) {
             return List.of();

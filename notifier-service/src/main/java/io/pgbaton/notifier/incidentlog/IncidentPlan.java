@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/// Who is to be told of events, by what is known of the incidents they are about: programs at once, people when it has
-/// lasted.
+/// Plans deliveries from events and their incidents. Automated receivers are notified immediately, and people after
+/// the grace or settle period.
 public record IncidentPlan(IncidentBook incidents, SilenceBook silences, IncidentRules rules, Supplier<Routing> routing)
         implements Outbox.Plan {
 
@@ -37,7 +37,7 @@ public record IncidentPlan(IncidentBook incidents, SilenceBook silences, Inciden
     }
 
     private List<QueuedDelivery> queuedDeliveries(IncidentBook.Meaning meaning, EventPosition position, Instant now) {
-        // programs get what is on the bus, and nothing else
+        // Synthetic resolutions go only to receivers that follow incidents. Others get only real Kafka events.
         Stream<Delivery> endings = meaning.endings().stream()
                 .flatMap(ending -> routing.get().deliveries(ending).stream())
                 .filter(delivery -> delivery.target().followsIncidents());

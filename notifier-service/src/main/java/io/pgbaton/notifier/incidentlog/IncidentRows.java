@@ -24,7 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Incidents as rows of `incidents`.
+/// Maps incidents to rows of the `incidents` table.
 final class IncidentRows {
 
     private IncidentRows() {}
@@ -60,7 +60,7 @@ final class IncidentRows {
         return incidents;
     }
 
-    /// Empty for a row whose event this version cannot read any more.
+    /// Returns empty if this version cannot parse the row's event.
     static Optional<Incident> read(ResultSet row) throws SQLException {
         byte[] json = row.getString("event").getBytes(StandardCharsets.UTF_8);
         if (!(JsonCodec.read(json, ClusterEvent.class) instanceof JsonCodec.Known<ClusterEvent>(ClusterEvent event))) {
@@ -88,7 +88,7 @@ final class IncidentRows {
                     .forEach(
                             label -> labels.put(label.getKey(), label.getValue().asText()));
         } catch (JsonProcessingException e) {
-            throw new SQLException("jsonb is JSON", e);
+            throw new SQLException("Invalid JSON in the labels column", e);
         }
         return new Outset(row.getString("begun_by"), Severity.valueOf(row.getString("severity")), labels);
     }

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/// The table of incidents.
+/// The `incidents` table.
 public final class IncidentTable {
 
     private static final String UPSERT = """
@@ -32,7 +32,7 @@ public final class IncidentTable {
             WHERE i.bus_partition <> excluded.bus_partition OR i.bus_offset < excluded.bus_offset
             """;
 
-    /// For longer than what is over explains anything.
+    /// Five minutes is longer than a resolved incident can inhibit another.
     private static final String LATELY = "(status <> 'resolved' OR changed > now() - interval '5 minutes')";
 
     private final Database database;
@@ -41,12 +41,12 @@ public final class IncidentTable {
         this.database = database;
     }
 
-    /// The last incident of each key of these clusters.
+    /// Returns the latest incident for each key in these clusters.
     List<Incident> latest(Collection<ClusterId> clusters) throws LogUnavailable {
         return latest(clusters.stream().map(ClusterId::name).toArray(String[]::new));
     }
 
-    /// The same of clusters whose names somebody said.
+    /// Returns the latest incident for each key in the clusters with these unvalidated names.
     public List<Incident> latest(String... clusters) throws LogUnavailable {
         return database.inTransaction(connection -> {
             try (PreparedStatement select = connection.prepareStatement("""
@@ -59,7 +59,7 @@ public final class IncidentTable {
         });
     }
 
-    /// Those that nobody has taken on and that this target was told of.
+    /// Returns the unacknowledged open incidents that this receiver was notified of.
     public List<Incident> toldTo(Target target) throws LogUnavailable {
         return database.inTransaction(connection -> {
             try (PreparedStatement select = connection.prepareStatement("""
@@ -74,9 +74,9 @@ public final class IncidentTable {
         });
     }
 
-    /// Those that are not over, or `also` those that are; of one cluster, or of all when that is empty.
+    /// Lists unresolved incidents, and optionally resolved ones. An empty `cluster` matches all clusters.
     public ListPage<Incident> list(boolean also, String cluster, ListQuestion page) throws LogUnavailable {
-        // not by the offset: that moves with each event about one
+        // Do not order by offset, which changes with every event of an incident.
         String select = "SELECT *, 0::bigint AS place FROM notifier.incidents WHERE "
                 + (cluster.isEmpty() ? "? = ''" : "cluster = ?")
                 + (also ? "" : " AND status <> 'resolved'");
@@ -94,15 +94,15 @@ public final class IncidentTable {
         });
     }
 
-    /// What is open or was a moment ago, and the ids of those of them that a target was told the beginning of.
+    /// Open and recently resolved incidents, and the IDs of those that the receiver was alerted to.
     record Known(List<Incident> incidents, Set<String> heard) {}
 
-    /// Of one cluster, with this incident however it stands.
+    /// Returns a cluster's open and recent incidents, plus the given incident regardless of its status.
     Known around(String incident, ClusterId cluster, Target target) throws LogUnavailable {
         return known(target, "cluster = ? AND (" + LATELY + " OR id = ?)", cluster.name(), incident);
     }
 
-    /// Of the whole fleet: what is open first, and of that the newest.
+    /// Returns the fleet's open and recent incidents: open ones first, then newest first.
     Known all(Target target, int most) throws LogUnavailable {
         return known(target, LATELY + " ORDER BY status = 'resolved', since DESC LIMIT " + most);
     }
@@ -139,8 +139,9 @@ public final class IncidentTable {
         });
     }
 
-    /// When the first of those who hear of this incident by a subscription was told, or tried in vain: nobody can take
-    /// on what he has not heard of. `MAX` while it waits for all of them; empty when there are none.
+    /// Returns when the subscription first delivered or attempted a notification for this incident. The escalation
+    /// delay starts then, because users cannot acknowledge an incident earlier. Returns `MAX` if no delivery was
+    /// attempted yet, and empty if there are no deliveries.
     Optional<Instant> told(String incident, String subscription) throws LogUnavailable {
         return database.inTransaction(connection -> {
             try (PreparedStatement select = connection.prepareStatement("""
@@ -165,7 +166,7 @@ public final class IncidentTable {
         database.inTransaction(connection -> {
             try (PreparedStatement soon = connection.prepareStatement("SET LOCAL synchronous_commit = off");
                     PreparedStatement upsert = connection.prepareStatement(UPSERT)) {
-                // nobody waits for the disk: what a crash of the server takes is known here still
+                // Skip the WAL flush: if the server crashes, this instance still has the incidents in memory.
                 soon.execute();
                 for (Incident incident : incidents) {
                     IncidentRows.bind(upsert, incident);
@@ -176,7 +177,7 @@ public final class IncidentTable {
         });
     }
 
-    /// Drops some of what has been over for longer than `kept`, and what is kept of alerts about it.
+    /// Deletes a batch of incidents resolved more than `retention` ago, and orphaned grouped-alert rows.
     void prune(Duration kept, int most) throws LogUnavailable {
         database.inTransaction(connection -> {
             try (PreparedStatement shared = connection.prepareStatement("""

@@ -13,15 +13,15 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
-/// Of which open incidents each target was told in messages about many. They share one alert, and who closes it may be
-/// another instance, or a later run of this one: so the table counts. While it is away memory does, and what changed in
-/// the meantime is written down afterwards. Of targets that keep no alerts only memory knows.
+/// Tracks the open incidents that each receiver was sent in grouped messages. They share one alert, which another
+/// instance or a later run may resolve, so the table is authoritative. During a database outage changes are kept in
+/// memory and saved afterwards. State is persisted only for paging services.
 public final class SharedAlerts {
 
     private final Database database;
     private final BufferedDeliveryLog deliveryLog;
     private final Map<Target, Set<String>> known = new HashMap<>();
-    /// By incident, whether it is open.
+    /// Unsaved changes: whether each incident is open.
     private final Map<Target, Map<String, Boolean>> unsaved = new HashMap<>();
 
     public SharedAlerts(Database database, BufferedDeliveryLog deliveryLog) {
@@ -29,7 +29,7 @@ public final class SharedAlerts {
         this.deliveryLog = deliveryLog;
     }
 
-    /// The ids of the incidents that the target's alert is open for.
+    /// Returns the IDs of the incidents that keep the receiver's grouped alert open.
     public synchronized Set<String> open(Target target) {
         if (target.keepsAlerts() && deliveryLog.isAvailable()) {
             try {
@@ -42,7 +42,8 @@ public final class SharedAlerts {
         return Set.copyOf(known.getOrDefault(target, Set.of()));
     }
 
-    /// Whether it is open for this one: in a storm each delivery asks.
+    /// Whether the grouped alert covers this incident. It reads one row, because it runs for every grouped
+    /// delivery.
     public synchronized boolean isOpen(Target target, String incident) {
         Boolean changed = unsaved.getOrDefault(target, Map.of()).get(incident);
         if (changed != null) {
@@ -59,7 +60,7 @@ public final class SharedAlerts {
         return known.getOrDefault(target, Set.of()).contains(incident);
     }
 
-    /// The target was told how these stand: by incident, whether it is open.
+    /// Records that the receiver was sent these incidents. The values specify whether each one is open.
     public synchronized void told(Target target, Map<String, Boolean> incidents) {
         apply(incidents, known.computeIfAbsent(target, _ -> new HashSet<>()));
         if (!target.keepsAlerts()) {
@@ -93,8 +94,8 @@ public final class SharedAlerts {
         });
     }
 
-    /// This one, or all when it is empty. What has long been over, and is on its way to nobody, keeps no alert open:
-    /// the target may have refused to hear that.
+    /// Loads one incident, or all if `incident` is empty. It ignores incidents that were resolved long ago and have
+    /// no pending delivery, because the receiver may have rejected the resolution.
     private static Set<String> stored(Connection connection, Target target, String incident) throws SQLException {
         try (PreparedStatement select = connection.prepareStatement("""
                 SELECT incident FROM notifier.shared_alerts s

@@ -15,13 +15,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// The silences in force: those that people asked for, looked up again and again, and one for each operator's request
-/// while it is carried out.
+/// Tracks the active silences: those that users created, which are polled from the table, and an automatic one for
+/// each operator request in progress.
 public final class SilenceBook {
 
-    /// A request that is silent for longer than this is not being carried out.
+    /// A request that emits no event for this long is no longer considered in progress.
     private static final Duration WORK = Duration.ofMinutes(5);
-    /// What it did shows for a while after it has ended.
+    /// A request's side effects can appear for this long after it has finished.
     private static final Duration AFTERMATH = Duration.ofSeconds(30);
 
     private static final Set<EventKind> UNDER_WAY = Set.of(EventKind.REQUEST_ACCEPTED, EventKind.REQUEST_STEP);
@@ -41,7 +41,7 @@ public final class SilenceBook {
         return Stream.concat(asked.stream(), ofRequests.values().stream()).toList();
     }
 
-    /// An event may begin a silence, and end it.
+    /// Starts, extends or shortens the silence of the request that the event belongs to.
     public synchronized void read(ClusterEvent event, Instant now) {
         RequestId request = event.subject().request();
         Optional<EventKind> kind = event.knownKind();
@@ -56,7 +56,7 @@ public final class SilenceBook {
         }
     }
 
-    /// Brings memory and table to the same: another instance may look at this cluster next.
+    /// Saves request silences, since another instance may take over the cluster, and reloads the table.
     public void look(Instant now) {
         synchronized (this) {
             ofRequests.values().removeIf(silence -> !silence.until().isAfter(now));

@@ -16,7 +16,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 
-/// The table of silences.
+/// The `silences` table.
 public final class SilenceTable {
 
     private final Database database;
@@ -25,12 +25,12 @@ public final class SilenceTable {
         this.database = database;
     }
 
-    /// Those that are not over at `now`, the next to end first.
+    /// Returns the unexpired silences, ordered by end time.
     public List<Silence> list(Instant now) throws LogUnavailable {
         return list("SELECT * FROM notifier.silences WHERE ends > ? ORDER BY ends", now);
     }
 
-    /// Those that people made and that ended after `since`, or have not ended.
+    /// Returns the user-created silences that end after `since`.
     public List<Silence> made(Instant since) throws LogUnavailable {
         return list("SELECT * FROM notifier.silences WHERE ends > ? AND NOT side_effects ORDER BY ends", since);
     }
@@ -66,7 +66,7 @@ public final class SilenceTable {
                 : List.of();
     }
 
-    /// Writes them down, or changes when they end.
+    /// Inserts the silences, or updates the end time of existing ones.
     public void save(Collection<Silence> silences) throws LogUnavailable {
         database.inTransaction(connection -> {
             try (PreparedStatement upsert = connection.prepareStatement("""
@@ -92,7 +92,7 @@ public final class SilenceTable {
         });
     }
 
-    /// False when there is none of this id that is not over.
+    /// Expires a silence. Returns false if it does not exist or has already expired.
     public boolean end(String id, Instant now) throws LogUnavailable {
         return database.inTransaction(connection -> {
             try (PreparedStatement update =

@@ -1,4 +1,4 @@
-/// Incidents and silences in PostgreSQL; while it is away, as they were known last and have gone on since.
+/// Stores incidents and silences in PostgreSQL, with in-memory state for database outages.
 @NullMarked
 package io.pgbaton.notifier.incidentlog;
 

@@ -18,7 +18,7 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.KafkaException;
 
-/// Writes records and waits until the bus has them.
+/// Writes records to Kafka and waits for the acknowledgment.
 public final class BusWriter implements RecordWriter, AutoCloseable {
 
     private static final Duration PATIENCE = Duration.ofSeconds(5);
@@ -33,7 +33,7 @@ public final class BusWriter implements RecordWriter, AutoCloseable {
     public AttemptOutcome write(String topic, ClusterEvent event) {
         return problem(record(topic, event))
                 .<AttemptOutcome>map(AttemptOutcome.Failed::because)
-                .orElse(new AttemptOutcome.Delivered("the topic has it"));
+                .orElse(new AttemptOutcome.Delivered("written to the topic"));
     }
 
     @Override
@@ -41,10 +41,10 @@ public final class BusWriter implements RecordWriter, AutoCloseable {
         byte[] key = request.cluster().name().getBytes(StandardCharsets.UTF_8);
         return problem(new ProducerRecord<>(Topic.REQUESTS.topicName(), key, JsonCodec.write(request)))
                 .<AttemptOutcome>map(AttemptOutcome.Failed::because)
-                .orElse(new AttemptOutcome.Delivered("it is asked for"));
+                .orElse(new AttemptOutcome.Delivered("request submitted"));
     }
 
-    /// An event as it stands on the bus: a CloudEvent in binary mode.
+    /// Encodes an event as a binary-mode CloudEvent, as in the events topic.
     static ProducerRecord<byte[], byte[]> record(String topic, ClusterEvent event) {
         byte[] key = event.cluster().name().getBytes(StandardCharsets.UTF_8);
         ProducerRecord<byte[], byte[]> record = new ProducerRecord<>(topic, key, JsonCodec.write(event));
@@ -53,7 +53,7 @@ public final class BusWriter implements RecordWriter, AutoCloseable {
         return record;
     }
 
-    /// Why the bus does not have it; empty when it does.
+    /// Sends the record and returns the error, or empty on success.
     Optional<String> problem(ProducerRecord<byte[], byte[]> record) {
         try {
             producer.send(record).get(PATIENCE.toMillis(), TimeUnit.MILLISECONDS);

@@ -4,7 +4,7 @@ import io.pgbaton.contracts.ClusterEvent;
 import io.pgbaton.notifier.delivery.QueuedDelivery;
 import java.time.Instant;
 
-/// A record of `pgbaton.dead-letters`: who was not told what, and why.
+/// A record of `pgbaton.dead-letters`: the event, the receiver and the reason why delivery failed.
 public record DeadLetter(String delivery, String subscription, String target, Why why, ClusterEvent event) {
 
     public record Why(String reason, int attempts, Instant since, Instant at) {}

@@ -15,7 +15,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Writes what could not be delivered to `pgbaton.dead-letters`, and an event that says so to `pgbaton.events`.
+/// Writes failed deliveries to `pgbaton.dead-letters` and reports them as events in `pgbaton.events`.
 public final class DeadLetterTopic implements DeadLetterQueue {
 
     private static final Logger LOG = LoggerFactory.getLogger(DeadLetterTopic.class);
@@ -35,7 +35,7 @@ public final class DeadLetterTopic implements DeadLetterQueue {
         return send(new ProducerRecord<>(Topic.DEAD_LETTERS.topicName(), key, value));
     }
 
-    /// Its id comes from the delivery's, so that two announcements of one burial are one event.
+    /// The event ID is derived from the delivery ID, so duplicates can be detected.
     @Override
     public void announce(QueuedDelivery queued, String why) {
         String target = queued.delivery().target().toString();
@@ -53,7 +53,7 @@ public final class DeadLetterTopic implements DeadLetterQueue {
                         new ClusterEvent.Outcome(
                                 true,
                                 kind.severity(),
-                                target + " was not told of " + about.subject().kind() + ": " + why,
+                                "failed to deliver " + about.subject().kind() + " to " + target + ": " + why,
                                 Map.of(
                                         Routing.FAILED_TARGET,
                                         target,
@@ -69,7 +69,7 @@ public final class DeadLetterTopic implements DeadLetterQueue {
 
     private boolean send(ProducerRecord<byte[], byte[]> record) {
         Optional<String> problem = writer.problem(record);
-        problem.ifPresent(why -> LOG.warn("{} does not take a record, trying again: {}", record.topic(), why));
+        problem.ifPresent(why -> LOG.warn("Failed to write a record to {}: {}", record.topic(), why));
         return problem.isEmpty();
     }
 }

@@ -14,7 +14,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Reads the value of a record of `pgbaton.events`.
+/// Decodes records of `pgbaton.events`.
 final class EventDecoder {
 
     private static final Logger LOG = LoggerFactory.getLogger(EventDecoder.class);
@@ -49,7 +49,7 @@ final class EventDecoder {
 
     private static void complain(ConsumerRecord<byte[], byte[]> record, String what, String why) {
         LOG.warn(
-                "{}-{} offset {} {} and is skipped: {}",
+                "Skipping the record at {}-{} offset {} because it {}: {}",
                 record.topic(),
                 record.partition(),
                 record.offset(),
@@ -64,10 +64,10 @@ final class EventDecoder {
         }
         return isWhole(event)
                 ? new JsonCodec.Known<>(event.datedBy(Instant.ofEpochMilli(record.timestamp())))
-                : new JsonCodec.Malformed<>("an event without id, at, cluster, subject, outcome or one of their parts");
+                : new JsonCodec.Malformed<>("id, at, cluster, subject, outcome or one of their required fields is missing");
     }
 
-    /// JSON that leaves something out makes a record with holes where no type allows one.
+    /// Missing JSON fields are deserialized as null, even where the type does not allow it.
     private static boolean isWhole(ClusterEvent event) {
         return Stream.of(event.id(), event.at(), event.cluster(), event.subject(), event.outcome())
                         .allMatch(Objects::nonNull)

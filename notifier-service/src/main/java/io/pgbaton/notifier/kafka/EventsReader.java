@@ -26,8 +26,8 @@ import org.apache.kafka.common.errors.WakeupException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Hands every event that the channel reads to the outbox. The channel gets on when the outbox has taken all of
-/// a batch, which may be long after; it stays in its group all the while.
+/// Passes events from the Kafka channel to the outbox. The channel delivers the next batch only after the outbox
+/// has accepted the whole current one, and stays in its consumer group while it waits.
 public final class EventsReader {
 
     private static final Logger LOG = LoggerFactory.getLogger(EventsReader.class);
@@ -45,7 +45,7 @@ public final class EventsReader {
     private final OffsetCommitter committer;
     private final AtomicBoolean asked = new AtomicBoolean();
     private final AtomicBoolean resting = new AtomicBoolean();
-    /// Of the batch that is being taken in, what the outbox has not got yet. Guarded by this reader.
+    /// The records of the current batch that the outbox has not accepted yet. Guarded by `this`.
     private final List<ReceivedRecord> waiting = new ArrayList<>();
 
     private volatile Optional<EventsSource> source = Optional.empty();
@@ -68,7 +68,7 @@ public final class EventsReader {
         this.committer = new OffsetCommitter(offsetTracker, logs, bus.firstLook());
     }
 
-    /// Opens the channel when there is a topic to read, however long that takes.
+    /// Waits in the background until the events topic exists, then opens the channel.
     public void start(EventsSource channel) {
         Thread.ofPlatform().name("events-reader").daemon().start(() -> {
             if (bus.awaitTopic(this::goOn)) {
@@ -100,22 +100,22 @@ public final class EventsReader {
         return open;
     }
 
-    /// True while somebody goes round, whether or not there is a bus to read from.
+    /// Whether the reader has been active recently, regardless of Kafka's availability.
     public boolean isAlive() {
         return System.nanoTime() - lastRound < ALIVE.toNanos();
     }
 
-    /// True once it has found the topic and joined, for as long as Kafka lets it read.
+    /// Whether the consumer has joined its group and is authorized to read the topic.
     public boolean isReady() {
         return joined && !refused;
     }
 
-    /// True while the outbox is full and the bus keeps what comes.
+    /// Whether consumption is paused because the outbox is full.
     public boolean isHolding() {
         return holding;
     }
 
-    /// One batch, when the one before is taken in. Comes back at once; complete when no event of it waits any more.
+    /// Accepts a batch without blocking. The stage completes when the outbox has accepted all of it.
     public CompletionStage<Void> take(ConsumerRecords<byte[], byte[]> records) {
         CompletableFuture<Void> taken = new CompletableFuture<>();
         List<ReceivedRecord> batch = new ArrayList<>(records.count());
@@ -162,8 +162,7 @@ public final class EventsReader {
         look();
     }
 
-    /// A channel that may not read on polls every two milliseconds, for a tenth of a core: its thread is given
-    /// something quieter to do.
+    /// A paused channel polls every two milliseconds, which uses 10% of a core, so park its thread briefly.
     private void rest() {
         source.ifPresent(channel -> {
             if (resting.compareAndSet(false, true)) {
@@ -175,7 +174,7 @@ public final class EventsReader {
         });
     }
 
-    /// True when nothing waits any more.
+    /// Offers the waiting records to the outbox and returns true if none are left.
     private boolean offer() throws InterruptedException {
         try {
             synchronized (this) {
@@ -187,14 +186,14 @@ public final class EventsReader {
                 return !holding;
             }
         } catch (RuntimeException e) {
-            // what is not taken in is not marked as read, and must not be passed over by what follows
-            LOG.error("events cannot be taken in, trying again: {}", e, e);
+            // The records are not marked as read, and later ones must not overtake them.
+            LOG.error("Failed to process events, will retry: {}", e, e);
             Thread.sleep(AGAIN);
             return false;
         }
     }
 
-    /// These are this instance's from now on. On the channel's thread.
+    /// Handles a partition assignment. Runs on the polling thread.
     public synchronized void assigned(Consumer<?, ?> consumer) {
         while (open) {
             try {
@@ -204,9 +203,9 @@ public final class EventsReader {
             } catch (WakeupException e) {
                 throw e;
             } catch (KafkaException e) {
-                // without a place to begin at, the channel would tell of all that the topic has
+                // Without a start position, the channel would notify every event in the topic.
                 LOG.warn(
-                        "{}: nobody says where to begin, asking again: {}", Topic.EVENTS.topicName(), BusProblem.of(e));
+                        "Failed to determine the start offsets in {}, will retry: {}", Topic.EVENTS.topicName(), BusProblem.of(e));
                 pause();
             }
         }
@@ -221,7 +220,7 @@ public final class EventsReader {
         }
     }
 
-    /// Whoever has them now reads on from what is committed. On the channel's thread.
+    /// Handles revoked partitions; the new owner resumes from the committed offsets. Runs on the polling thread.
     public synchronized void revoked(Consumer<?, ?> consumer, Collection<TopicPartition> partitions) {
         Set<Integer> gone = new HashSet<>();
         partitions.forEach(each -> gone.add(each.partition()));
@@ -235,7 +234,7 @@ public final class EventsReader {
         }
     }
 
-    /// Commits what may be, and sees whether the channel goes round. Now and then.
+    /// Asks the polling thread to commit offsets, which also serves as its liveness check. Called periodically.
     public void look() {
         source.ifPresent(channel -> {
             if (asked.compareAndSet(false, true)) {
@@ -250,12 +249,12 @@ public final class EventsReader {
         committer.commit(consumer);
         Optional<String> refusal = committer.refusal(consumer);
         if (refusal.isPresent() && !refused) {
-            LOG.error("{} may not be read, trying again: {}", Topic.EVENTS.topicName(), refusal.get());
+            LOG.error("Cannot read {} because access was denied, will retry: {}", Topic.EVENTS.topicName(), refusal.get());
         }
         refused = refusal.isPresent();
     }
 
-    /// Takes nothing more in. The channel commits once more when it closes.
+    /// Stops accepting events. The channel commits once more when it closes.
     public void stop() {
         open = false;
         logs.close();

@@ -20,8 +20,8 @@ import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// How this service meets Kafka, beside the channel that events come in by. `lookBack` is how old an event may
-/// be that is still told at the first start ever.
+/// Creates the Kafka clients other than the events channel. `lookBack` is the maximum age of events that are
+/// notified on the very first start.
 public record KafkaConnection(BusAddress bus, Duration lookBack, Clock clock) {
 
     private static final Logger LOG = LoggerFactory.getLogger(KafkaConnection.class);
@@ -44,7 +44,7 @@ public record KafkaConnection(BusAddress bus, Duration lookBack, Clock clock) {
         return Producers.create(settings);
     }
 
-    /// Waits until the bus answers and has the topic of events; false when told not to go on.
+    /// Waits until Kafka is available and the events topic exists. Returns false if the wait is canceled.
     boolean awaitTopic(BooleanSupplier goOn) {
         long said = System.nanoTime() - SAY.toNanos();
         while (goOn.getAsBoolean()) {
@@ -53,7 +53,7 @@ public record KafkaConnection(BusAddress bus, Duration lookBack, Clock clock) {
                 return true;
             }
             if (System.nanoTime() - said >= SAY.toNanos()) {
-                LOG.warn("waiting for {} at {}", missing, bus.bootstrapServers());
+                LOG.warn("Waiting for {} at {}", missing, bus.bootstrapServers());
                 said = System.nanoTime();
             }
             pause();
@@ -61,14 +61,14 @@ public record KafkaConnection(BusAddress bus, Duration lookBack, Clock clock) {
         return false;
     }
 
-    /// A host whose name means nothing yet is one more way to be away.
+    /// Returns what is missing, or an empty string. An unresolvable host name is treated as an outage.
     private String missing() {
         try (KafkaConsumer<byte[], byte[]> asking = new KafkaConsumer<>(ClientSettings.consumer(bus, CLIENT))) {
             boolean there =
                     !asking.partitionsFor(Topic.EVENTS.topicName(), LOOK).isEmpty();
             return there ? "" : TOPIC;
         } catch (UnknownTopicOrPartitionException e) {
-            // the bus is there, the failover service has not made the topics yet
+            // Kafka is up, but the failover service has not created the topics yet.
             return TOPIC;
         } catch (TimeoutException e) {
             return "Kafka";
