@@ -129,7 +129,7 @@ final class SwitchoverBench implements Runnable {
                 .filter(node -> !node.equals(primary))
                 .findFirst()
                 .orElseThrow(() -> new FleetException("Cluster " + cluster.name() + " has no standby"));
-        try (PgBouncer pooler = PgBouncer.beside(fleet, beside)) {
+        try (PgBouncer pooler = PgBouncer.startOn(fleet, beside)) {
             PooledWriter writer = PooledWriter.start(cluster, fleet.servers(), pooler, rate);
             List<Long> gaps;
             try (writer) {

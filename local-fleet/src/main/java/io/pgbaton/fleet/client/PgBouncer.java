@@ -29,8 +29,8 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.stream.Stream;
 
-/// A PgBouncer in transaction pooling, driven by the agent of one node of a fleet that is up: as docs/installing.md
-/// says, with lines in that agent's configuration. `close` ends it and takes the lines back.
+/// A PgBouncer in transaction pooling mode, managed by the agent of one node of a running fleet, as described in
+/// docs/installation/load-balancers.md. `close` stops it and restores the agent's configuration.
 public final class PgBouncer implements AutoCloseable {
 
     private static final Duration PATIENCE = Duration.ofSeconds(60);
@@ -48,7 +48,7 @@ public final class PgBouncer implements AutoCloseable {
         this.confBefore = read(fleet.folder().agentConf(beside));
     }
 
-    /// The installed program; empty when there is none.
+    /// Returns the path of the PgBouncer executable, if it is installed.
     public static Optional<Path> program() {
         String path = Optional.ofNullable(System.getenv("PATH")).orElse("");
         return Stream.concat(Stream.of(path.split(":")), Stream.of("/usr/sbin", "/usr/local/sbin"))
@@ -57,12 +57,12 @@ public final class PgBouncer implements AutoCloseable {
                 .findFirst();
     }
 
-    /// Runs one and has the agent of `beside`, a standby, drive it: that agent starts anew, and does so without a
-    /// failover. Answers when its clients reach the primary.
-    public static PgBouncer beside(Fleet fleet, NodePlan beside) {
+    /// Starts PgBouncer on the host of the standby `node`, and restarts that node's agent to manage it. This causes
+    /// no failover. Returns when clients can reach the primary through the pool.
+    public static PgBouncer startOn(Fleet fleet, NodePlan beside) {
         Path program = program()
                 .orElseThrow(() -> new FleetException(
-                        "needs PgBouncer (looked at the PATH and /usr/sbin): install the package pgbouncer"));
+                        "PgBouncer was not found on the PATH or in /usr/sbin. Install the pgbouncer package."));
         PgBouncer pooler = new PgBouncer(fleet, beside);
         try {
             pooler.configure();
@@ -76,7 +76,7 @@ public final class PgBouncer implements AutoCloseable {
                             pooler.folder.resolve("pgbouncer.log")));
             pooler.driveBy(pooler.confBefore + pooler.agentLines());
             if (!Deadline.in(PATIENCE).await(pooler::reachesPrimary)) {
-                throw new FleetException("clients do not reach the primary through PgBouncer: see "
+                throw new FleetException("Clients cannot reach the primary through PgBouncer. See "
                         + pooler.folder.resolve("pgbouncer.log") + " and "
                         + fleet.folder().agentLog(beside));
             }
@@ -87,23 +87,23 @@ public final class PgBouncer implements AutoCloseable {
         }
     }
 
-    /// As the client `app`, through the pool; it waits as long as clients that are held have to.
+    /// Connects through the pool as `app`, with timeouts long enough to outlast a pause.
     public Connection connect() throws SQLException {
         Properties properties = fleet.login().postgres(Secrets.APP);
         properties.setProperty("socketTimeout", Long.toString(PATIENCE.toSeconds()));
         properties.setProperty("loginTimeout", Long.toString(PATIENCE.toSeconds()));
-        // a statement prepared on one server connection is not there on the next
+        // A prepared statement exists only on the server connection that prepared it.
         properties.setProperty("prepareThreshold", "0");
         return DriverManager.getConnection(
                 "jdbc:postgresql://" + beside.host() + ":" + fleet.plan().poolerPort() + "/" + Secrets.APP, properties);
     }
 
-    /// Its clients lose their connections.
+    /// Kills PgBouncer, which drops its client connections.
     public void kill() {
         send(Signal.KILL);
     }
 
-    /// Its connections stay open and nothing answers.
+    /// Freezes PgBouncer. Its connections stay open but get no response.
     public void hang() {
         send(Signal.STOP);
     }
@@ -118,7 +118,7 @@ public final class PgBouncer implements AutoCloseable {
         fleet.process(part()).map(ProcessId::pid).ifPresent(pid -> signal.sendTo(List.of(pid)));
     }
 
-    /// On the host of the node it stands beside.
+    /// The name includes the node, so that PgBouncer runs on that node's host.
     private String part() {
         return PROGRAM + " " + beside.label();
     }
@@ -155,11 +155,11 @@ public final class PgBouncer implements AutoCloseable {
                             tls()));
             fleet.own(folder);
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot set PgBouncer up in " + files.root(), e);
+            throw new UncheckedIOException("Cannot configure PgBouncer in " + files.root(), e);
         }
     }
 
-    /// By the certificate of the node beside it; the servers have to prove who they are.
+    /// Returns TLS settings that use the node's certificate and verify the servers.
     private String tls() {
         CredentialsFolder files = new CredentialsFolder(fleet.folder().credentials(beside));
         return fleet.plan().secured() ? """
@@ -189,12 +189,12 @@ public final class PgBouncer implements AutoCloseable {
                         Secrets.APP);
     }
 
-    /// The guard starts the agent again, which reads its configuration.
+    /// Writes the configuration and kills the agent. The guard restarts it with the new file.
     private void driveBy(String conf) {
         try {
             Files.writeString(fleet.folder().agentConf(beside), conf);
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot write the configuration of " + beside.label(), e);
+            throw new UncheckedIOException("Cannot write the configuration of " + beside.label(), e);
         }
         if (fleet.host(beside).agentRuns()) {
             fleet.host(beside).kill(FaultTarget.AGENT);
@@ -223,7 +223,7 @@ public final class PgBouncer implements AutoCloseable {
         try {
             return Files.readString(file);
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot read " + file, e);
+            throw new UncheckedIOException("Cannot read " + file, e);
         }
     }
 }

@@ -9,8 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/// A client that knows of nothing but a pooler: one row a transaction, on four connections. What it counts as an error
-/// is what a program without any retry would have shown to its user.
+/// A client that connects only through a pooler and inserts one row per transaction on four connections. It records
+/// every error that an application without retries would show to its user.
 public final class PooledWriter implements AutoCloseable {
 
     private static final int CONNECTIONS = 4;
@@ -30,7 +30,7 @@ public final class PooledWriter implements AutoCloseable {
                 .toList();
     }
 
-    /// Makes the table `writes` anew and begins, with about `perSecond` rows a second.
+    /// Re-creates the table `writes` and starts inserting about `perSecond` rows per second.
     public static PooledWriter start(ClusterPlan cluster, Servers servers, PgBouncer pooler, int perSecond) {
         Writer.makeTable(cluster, servers);
         PooledWriter writer = new PooledWriter(pooler, perSecond);
@@ -38,12 +38,12 @@ public final class PooledWriter implements AutoCloseable {
         return writer;
     }
 
-    /// Every acknowledgement so far, in order.
+    /// Returns all acknowledged rows in order.
     public List<AcknowledgedRow> log() {
         return inserts.log();
     }
 
-    /// What the driver said, one for each statement or login that failed.
+    /// Returns the driver's message for each failed statement or connection attempt.
     public List<String> errors() {
         synchronized (errors) {
             return List.copyOf(errors);

@@ -1,5 +1,5 @@
 package io.pgbaton.fleet.client;
 
-/// One write that `node` accepted while it was on `timeline`: between `sentNanos` and `heardNanos` on the monotonic
-/// clock, which all clients of one program share.
+/// A write that `node` accepted on `timeline`. It committed between `sentNanos` and `acknowledgedNanos` on the
+/// monotonic clock, which all clients in this JVM share.
 public record ProbeWrite(String node, int timeline, long sentNanos, long heardNanos) {}

@@ -15,10 +15,10 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// A client on the server's own host: no cut of the network comes between them. Twenty times a second it writes a
-/// row, if the server takes it.
+/// Tries to write a row 20 times per second from the server's own host, so that network partitions do not affect
+/// it.
 ///
-/// A standby is only asked whether it still is one: twenty refused writes a second would fill its log.
+/// On a standby, it only checks the role, because 20 rejected writes per second would flood the server log.
 public final class ServerProbe implements AutoCloseable {
 
     private static final Duration BEAT = Duration.ofMillis(50);
@@ -40,7 +40,7 @@ public final class ServerProbe implements AutoCloseable {
         this.thread = threads.apply(this::run);
     }
 
-    /// Makes the table that the probes write to, on the primary.
+    /// Creates the probe table on the primary.
     public static void prepare(NodePlan primary, Servers servers) {
         servers.execute(
                 primary,
@@ -50,14 +50,14 @@ public final class ServerProbe implements AutoCloseable {
                         "ALTER TABLE probe OWNER TO " + Secrets.APP));
     }
 
-    /// Begins. `threads` makes a thread on the server's host.
+    /// Starts a probe. `threads` creates a thread on the server's host.
     public static ServerProbe start(NodePlan node, Servers servers, Function<Runnable, Thread> threads) {
         ServerProbe probe = new ServerProbe(node, servers, threads);
         probe.thread.start();
         return probe;
     }
 
-    /// Every accepted write so far.
+    /// Returns all accepted writes.
     public List<ProbeWrite> beats() {
         synchronized (beats) {
             return List.copyOf(beats);
@@ -79,7 +79,7 @@ public final class ServerProbe implements AutoCloseable {
             try (Connection connection = servers.connect(node, Secrets.APP, Secrets.APP)) {
                 beatOn(connection);
             } catch (SQLException e) {
-                // down, starting or hung: the next round tells
+                // The server is down, starting or hung. Retry after the interval.
                 LockSupport.parkNanos(BEAT.toNanos());
             }
         }
@@ -103,7 +103,7 @@ public final class ServerProbe implements AutoCloseable {
         }
     }
 
-    /// Null when nothing was written.
+    /// Returns null if no row was written.
     private @Nullable ProbeWrite beat(PreparedStatement write) throws SQLException {
         long sent = System.nanoTime();
         try (ResultSet row = write.executeQuery()) {

@@ -12,7 +12,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/// The rows that are there in the end, on one node.
+/// The IDs of the rows that exist on one node at the end of a run.
 public record SurvivingRows(String node, Set<Long> ids) {
 
     public SurvivingRows {
@@ -28,12 +28,12 @@ public record SurvivingRows(String node, Set<Long> ids) {
                 ids.add(rows.getLong(1));
             }
         } catch (SQLException e) {
-            throw new FleetException("cannot read the rows on " + node.label() + ": " + e.getMessage(), e);
+            throw new FleetException("Cannot read the rows on " + node.label() + ": " + e.getMessage(), e);
         }
         return new SurvivingRows(node.name(), ids);
     }
 
-    /// What was acknowledged and is not there.
+    /// Returns the acknowledged rows that do not exist on the node.
     public List<AcknowledgedRow> lost(List<AcknowledgedRow> acknowledged) {
         return acknowledged.stream().filter(row -> !ids.contains(row.id())).toList();
     }

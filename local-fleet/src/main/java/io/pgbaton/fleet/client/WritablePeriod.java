@@ -2,22 +2,22 @@ package io.pgbaton.fleet.client;
 
 import java.util.List;
 
-/// The writes that one node accepted on one timeline. Each promotion opens a timeline, so a node that is primary
-/// twice has two of them. `beats` are in the order they were heard.
+/// The writes that one node accepted on one timeline, in order of acknowledgment. Each promotion starts a timeline,
+/// so a node that is primary twice has two periods.
 public record WritablePeriod(String node, int timeline, List<ProbeWrite> beats) {
 
     public WritablePeriod {
         beats = List.copyOf(beats);
     }
 
-    /// When it was certain for the first time that the node accepts writes.
+    /// Returns the time of the first acknowledged write.
     public long certainSince() {
         return beats.getFirst().heardNanos();
     }
 
-    /// Writes of this period that were sent, and accepted, after `instant`.
+    /// Counts the accepted writes that were sent after `instant`.
     long acceptedAfter(long instant) {
-        // nanoTime may wrap around: only differences are compared
+        // Compare differences, because nanoTime may wrap around.
         return beats.stream().filter(beat -> beat.sentNanos() - instant > 0).count();
     }
 }

@@ -6,7 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Who accepted writes when, in the order in which each began.
+/// The periods during which each node accepted writes, ordered by their start.
 public record WritablePeriods(List<WritablePeriod> inOrder) {
 
     private record Key(String node, int timeline) {}
@@ -28,8 +28,9 @@ public record WritablePeriods(List<WritablePeriod> inOrder) {
                 .toList());
     }
 
-    /// Writes accepted by a server after another one had begun to accept them: each is a proof of two primaries. A
-    /// write whose sending came before the other's first answer proves nothing and is not counted.
+    /// Counts the writes that a server accepted after another server had started to accept writes. Each one proves
+    /// a split-brain. A write sent before the other server's first acknowledgment proves nothing and is not
+    /// counted.
     public long conflicts() {
         long conflicts = 0;
         for (int newer = 1; newer < inOrder.size(); newer++) {
@@ -40,9 +41,9 @@ public record WritablePeriods(List<WritablePeriod> inOrder) {
         return conflicts;
     }
 
-    /// As `conflicts`, for writes of a client that does not know timelines: `node` accepted a write that was sent
-    /// at `sentNanos`, while the newest period before it, certain by then, was another node's. Writes of a period
-    /// that is only about to become certain are that period's: the node's next one is looked at, too.
+    /// Whether a write by a client that does not know timelines proves a split-brain. It does if `node` accepted it
+    /// although, at `sentNanos`, the newest confirmed period belonged to another node. A write that may belong to a
+    /// later period of `node`, not yet confirmed by a probe, is not a conflict.
     public boolean contradicts(String node, long sentNanos, long heardNanos) {
         WritablePeriod newest = null;
         for (WritablePeriod period : inOrder) {
@@ -53,15 +54,15 @@ public record WritablePeriods(List<WritablePeriod> inOrder) {
         return newest != null && !newest.node().equals(node) && !beginsAround(node, newest, heardNanos);
     }
 
-    /// Whether a later period of `node` may have begun by `heardNanos`: probes beat twenty times a second, so it
-    /// becomes certain a little after it began.
+    /// Whether a later period of `node` may have started by `acknowledgedNanos`. Probes write every 50 ms, so a
+    /// period is confirmed shortly after it starts.
     private boolean beginsAround(String node, WritablePeriod after, long heardNanos) {
         return inOrder.stream()
                 .skip(inOrder.indexOf(after) + 1L)
                 .anyMatch(period -> period.node().equals(node) && after.acceptedAfter(heardNanos) == 0);
     }
 
-    /// How often the role went to another node.
+    /// Returns how many times the primary role moved to another node.
     public int handovers() {
         int handovers = 0;
         for (int index = 1; index < inOrder.size(); index++) {
@@ -72,7 +73,7 @@ public record WritablePeriods(List<WritablePeriod> inOrder) {
         return handovers;
     }
 
-    /// `n1 on timeline 1, n2 on timeline 2`.
+    /// Returns text such as `n1 on timeline 1, n2 on timeline 2`.
     @Override
     public String toString() {
         return String.join(

@@ -19,13 +19,14 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/// An ordinary client: one row a transaction, on two connections, about 500 rows a second. When a connection breaks it
-/// asks the cluster's hosts in turn until one is not in recovery. It knows nothing of pgbaton.
+/// A typical application client that is unaware of pgbaton. It inserts about 500 rows per second on two
+/// connections, one row per transaction. When a connection fails, it tries the cluster's hosts in turn until one is
+/// not in recovery.
 ///
-/// What it measures is the servers' failover and not its own habits. So it has a connection to every host from the
-/// start, and keeps those to hosts that are in recovery, as pools do: a login costs the processors ten milliseconds.
-/// And a host that is silent holds up only the first of its connections; the second leaves it alone for a while, as
-/// drivers do that have a list of hosts.
+/// The client is tuned so that it measures the failover and not its own delays. Like a pool, it connects to every
+/// host at the start and keeps its connections to standbys, because a login costs 10 ms of CPU time. An
+/// unresponsive host delays only the first connection. The second skips that host for a while, as multi-host
+/// drivers do.
 public final class Writer implements AutoCloseable {
 
     private static final int CONNECTIONS = 2;
@@ -48,17 +49,17 @@ public final class Writer implements AutoCloseable {
                 .toList();
     }
 
-    /// Makes the table `writes` anew and begins.
+    /// Re-creates the table `writes` and starts inserting at the default rate.
     public static Writer start(ClusterPlan cluster, Servers servers) {
         return start(cluster, servers, USUAL_RATE);
     }
 
-    /// The same with about `perSecond` rows a second.
+    /// Re-creates the table and starts inserting about `perSecond` rows per second.
     public static Writer start(ClusterPlan cluster, Servers servers, int perSecond) {
         return start(cluster, servers, perSecond, Thread.ofPlatform().daemon().name("writer")::unstarted);
     }
 
-    /// About `perSecond` rows a second from another host: `threads` creates a thread on that host.
+    /// Starts the client on another host. `threads` creates a thread on that host.
     public static Writer start(
             ClusterPlan cluster, Servers servers, int perSecond, Function<Runnable, Thread> threads) {
         makeTable(cluster, servers);
@@ -67,7 +68,7 @@ public final class Writer implements AutoCloseable {
         return writer;
     }
 
-    /// An empty table `writes`, for whoever writes by another way.
+    /// Re-creates the table `writes`.
     static void makeTable(ClusterPlan cluster, Servers servers) {
         NodePlan primary = servers.requirePrimary(cluster);
         servers.execute(
@@ -79,7 +80,7 @@ public final class Writer implements AutoCloseable {
                         "ALTER TABLE writes OWNER TO " + Secrets.APP));
     }
 
-    /// Every acknowledgement so far, in order.
+    /// Returns all acknowledged rows in order.
     public List<AcknowledgedRow> log() {
         return inserts.log();
     }
@@ -93,7 +94,7 @@ public final class Writer implements AutoCloseable {
         inserts.stop(threads, Duration.ofSeconds(10));
     }
 
-    /// A host that is silent is asked again after `recheck`.
+    /// Writes until stopped. An unresponsive host is retried after `recheck`.
     private void write(Duration recheck) {
         Map<NodePlan, Connection> open = new HashMap<>();
         Map<NodePlan, Deadline> silent = new HashMap<>();
@@ -111,7 +112,7 @@ public final class Writer implements AutoCloseable {
         open.values().forEach(Writer::close);
     }
 
-    /// Until the connection breaks. False when the host was silent.
+    /// Writes until the connection fails. Returns false if the host timed out.
     private boolean writeTo(NodePlan node, Map<NodePlan, Connection> open) {
         try {
             Connection connection = connectionTo(node, open);
@@ -120,7 +121,7 @@ public final class Writer implements AutoCloseable {
             }
             return true;
         } catch (SQLException e) {
-            // the next host, then: that is all this client knows to do about it
+            // Try the next host.
             close(open.remove(node));
             return !(e.getCause() instanceof SocketTimeoutException);
         }
@@ -130,7 +131,7 @@ public final class Writer implements AutoCloseable {
         try {
             connectionTo(node, open);
         } catch (SQLException e) {
-            // asked again when it is this host's turn
+            // The write loop retries this host.
         }
     }
 
@@ -149,7 +150,7 @@ public final class Writer implements AutoCloseable {
             try {
                 connection.close();
             } catch (SQLException e) {
-                // broken already
+                // The connection is already broken.
             }
         }
     }

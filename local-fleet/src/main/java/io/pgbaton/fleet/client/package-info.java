@@ -1,5 +1,5 @@
-/// Clients that write all the time, straight or through a PgBouncer, and what their acknowledged writes prove:
-/// gaps, lost rows, who was writable when.
+/// Clients that write continuously, directly or through PgBouncer, and the analysis of their acknowledged writes:
+/// write gaps, lost rows and split-brain detection.
 @NullMarked
 package io.pgbaton.fleet.client;
 

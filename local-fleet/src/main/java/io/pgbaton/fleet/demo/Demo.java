@@ -20,12 +20,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/// The whole story: a client writes; a postmaster is killed, as often as asked; a host dies and comes back. Then
-/// what was promised is compared with what is there.
+/// Runs the demo. While a client writes, it kills the primary's postmaster one or more times, then kills a whole
+/// host and brings it back. Finally, it checks pgbaton's guarantees.
 public final class Demo {
 
     private static final long CRASH_GAP_MILLIS = 1_000;
-    /// The lease (3 s) and what follows it.
+    /// The lease (3 s) plus the failover that follows.
     private static final long HOST_GAP_MILLIS = 4_000;
 
     private static final long REJOIN_MILLIS = 15_000;
@@ -36,7 +36,7 @@ public final class Demo {
     private final HistoryAudit history;
     private final Consumer<FailureReport> audience;
 
-    /// `audience` hears of each failure when it is over.
+    /// Creates the demo. `listener` receives the report of each failure after the recovery.
     public Demo(Fleet fleet, ClusterPlan cluster, Consumer<FailureReport> audience) {
         this.fleet = fleet;
         this.cluster = cluster;
@@ -70,12 +70,12 @@ public final class Demo {
         DemoReport.Rows rows = new LostRows(fleet, cluster, writer.log()).after(played.blows());
         List<DemoCheck> checks = new ArrayList<>(gapChecks(acts));
         checks.addAll(rowChecks(rows));
-        checks.add(DemoCheck.none("writes taken by a server after another one took some", conflicts(periods, writer)));
+        checks.add(DemoCheck.none("writes accepted by two primaries at once", conflicts(periods, writer)));
         checks.addAll(newsChecks(began));
         return new DemoReport(DemoCheck.allHold(checks), rows, acts, medians(acts), checks);
     }
 
-    /// A client beside each server, which writes whenever that takes it.
+    /// Starts a write probe on each server.
     private List<ServerProbe> probes() {
         NodePlan primary = fleet.servers().requirePrimary(cluster);
         ServerProbe.prepare(primary, fleet.servers());
@@ -94,7 +94,7 @@ public final class Demo {
                         .count();
     }
 
-    /// `blows` are the instants of the kills, on the monotonic clock; the last one takes a whole host.
+    /// `killTimes` are on the monotonic clock. The last kill is the host loss.
     private record Played(List<FailureReport> acts, List<Long> blows) {}
 
     private Played play(DemoFailures failures, int rounds, HistoryDatabase database) {
@@ -129,14 +129,14 @@ public final class Demo {
 
     private void requireWhole() {
         if (!Deadline.in(PATIENCE).await(() -> fleet.servers().isWhole(cluster))) {
-            throw new FleetException("cluster " + cluster.name()
-                    + " is not whole (a primary and every standby streaming): ./sandbox status");
+            throw new FleetException("Cluster " + cluster.name()
+                    + " needs a primary with every standby streaming. Check ./sandbox status.");
         }
     }
 
     private static void awaitFirstWrites(Writer writer) {
         if (!Deadline.in(PATIENCE).await(() -> writer.acknowledged() > 100)) {
-            throw new FleetException("the client cannot write");
+            throw new FleetException("The client cannot write");
         }
     }
 
@@ -160,16 +160,16 @@ public final class Demo {
                         CRASH_GAP_MILLIS,
                         "ms"),
                 DemoCheck.told("longest write gap, host lost", Median.of(gapsOf(acts, "host")), HOST_GAP_MILLIS, "ms"),
-                DemoCheck.told("an old primary's way back", acts.getLast().wholeMillis(), REJOIN_MILLIS, "ms"));
+                DemoCheck.told("rejoin time of the old primary", acts.getLast().wholeMillis(), REJOIN_MILLIS, "ms"));
     }
 
     private static List<DemoCheck> rowChecks(DemoReport.Rows rows) {
         return List.of(
                 DemoCheck.none("acknowledged rows lost when a postmaster was killed", rows.lostInCrash()),
-                // asynchronous: what was acknowledged in the last moment and received by nobody is lost with its
-                // host
+                // With asynchronous replication, the last commits are lost with the host if no standby received
+                // them.
                 DemoCheck.none(
-                        "acknowledged rows lost with the host that a standby had the time to receive",
+                        "rows lost with the host that a standby had time to receive",
                         rows.lostWithHost().receivable()));
     }
 
@@ -180,13 +180,13 @@ public final class Demo {
                         && received(inbox, began, ReceivedMessage.Kind.WEBHOOK) > 0);
         Deadline.in(PATIENCE).await(() -> history.missing().isEmpty());
         return List.of(
-                DemoCheck.atLeastOne("mails about it", received(inbox, began, ReceivedMessage.Kind.MAIL)),
-                DemoCheck.atLeastOne("webhooks about it", received(inbox, began, ReceivedMessage.Kind.WEBHOOK)),
-                DemoCheck.none("webhooks with a wrong signature", unverified(inbox, began)),
+                DemoCheck.atLeastOne("mails received", received(inbox, began, ReceivedMessage.Kind.MAIL)),
+                DemoCheck.atLeastOne("webhooks received", received(inbox, began, ReceivedMessage.Kind.WEBHOOK)),
+                DemoCheck.none("webhooks with an invalid signature", unverified(inbox, began)),
                 DemoCheck.atLeastOne(
                         "events in the history database", history.inDatabase().size()),
-                DemoCheck.none("events missing there", history.missing().size()),
-                DemoCheck.counted("samples of replication kept since the begin", history.samplesSince(began)));
+                DemoCheck.none("events missing from the history database", history.missing().size()),
+                DemoCheck.counted("replication samples stored during the demo", history.samplesSince(began)));
     }
 
     private long received(SinkInbox inbox, Instant since, ReceivedMessage.Kind kind) {

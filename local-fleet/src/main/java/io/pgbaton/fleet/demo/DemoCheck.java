@@ -2,22 +2,22 @@ package io.pgbaton.fleet.demo;
 
 import java.util.Collection;
 
-/// One thing that must hold, what was found, and what was asked for. `slow` is a time above the usual one.
+/// One check of the demo, with the observed and the expected value. `slow` marks a time above the typical one.
 public record DemoCheck(String what, boolean holds, boolean slow, String found, String bound) {
 
     private DemoCheck(String what, boolean holds, String found, String bound) {
         this(what, holds, false, found, bound);
     }
 
-    /// A time, which says as much about the machine: told beside what it usually is, and never wrong.
+    /// Reports a time together with its typical value. It never fails, because it depends on the machine.
     public static DemoCheck told(String what, long found, long usual, String unit) {
         return new DemoCheck(
-                what, true, found >= usual, found + " " + unit, "on a quiet machine under " + usual + " " + unit);
+                what, true, found >= usual, found + " " + unit, "typically under " + usual + " " + unit);
     }
 
-    /// A number that says how far a reader in the background is: told, and never wrong.
+    /// Reports a count that depends on the progress of a background consumer. It never fails.
     public static DemoCheck counted(String what, long found) {
-        return new DemoCheck(what, true, Long.toString(found), "usually some");
+        return new DemoCheck(what, true, Long.toString(found), "typically above 0");
     }
 
     public static DemoCheck atLeastOne(String what, long found) {

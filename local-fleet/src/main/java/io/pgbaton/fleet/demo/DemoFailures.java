@@ -16,7 +16,7 @@ import java.sql.Statement;
 import java.time.Clock;
 import java.util.List;
 
-/// The failures the demo shows.
+/// Injects the failures of the demo.
 public final class DemoFailures {
 
     private final Fleet fleet;
@@ -31,7 +31,8 @@ public final class DemoFailures {
         this.clock = clock;
     }
 
-    /// `kill -9` for the primary's postmaster; its host lives, so it comes back by itself as a standby.
+    /// Kills the primary's postmaster with SIGKILL. Its host stays up, so the node rejoins automatically as a
+    /// standby.
     public FailureReport crashedServer() {
         new FailoverApi(fleet.login()).rearm(cluster);
         NodePlan old = primary();
@@ -41,11 +42,11 @@ public final class DemoFailures {
         recorder.awaitWritesOn(successor);
         awaitStandby(recorder, old);
         recorder.awaitWhole();
-        recorder.note(cluster.name(), successor.name() + " is primary, every other node streams from it");
+        recorder.note(cluster.name(), successor.name() + " is primary, and all other nodes stream from it");
         return report("the postmaster of " + old.name() + " is killed", recorder, successor);
     }
 
-    /// Agent and server die at once; nobody releases the lease, it has to run out. The host stays dead.
+    /// Kills the agent and the server together, so the lease is not released and must expire. The host stays down.
     public FailureReport lostHost() {
         new FailoverApi(fleet.login()).rearm(cluster);
         NodePlan old = primary();
@@ -54,42 +55,42 @@ public final class DemoFailures {
         NodePlan successor = recorder.awaitSuccessorOf(old);
         recorder.awaitWritesOn(successor);
         recorder.await(
-                "the remaining standbys streaming",
+                "the remaining standbys to stream",
                 () -> fleet.servers()
                         .look(successor)
                         .filter(look -> look.attached() == cluster.nodes().size() - 2)
                         .isPresent());
-        recorder.note(cluster.name(), successor.name() + " is primary, the nodes that are left stream from it");
-        return report("the whole host of " + old.name() + " dies", recorder, successor);
+        recorder.note(cluster.name(), successor.name() + " is primary, and the remaining nodes stream from it");
+        return report("the host of " + old.name() + " fails", recorder, successor);
     }
 
-    /// A person starts the dead primary's server with `pg_ctl`, later its agent.
+    /// Starts the failed primary's server manually with `pg_ctl`, and then its agent.
     public FailureReport comesBack(NodePlan old) {
         FailureRecorder recorder = begin();
         Host host = recorder.host(old);
         host.startServerByHand();
-        recorder.note(old.name(), "pg_ctl start, by hand: " + refusedWrite(recorder, old));
+        recorder.note(old.name(), "started manually with pg_ctl: " + refusedWrite(recorder, old));
         long agentStarted = recorder.millis();
         host.start();
-        recorder.note(old.name(), "its agent is started");
+        recorder.note(old.name(), "agent started");
         awaitStandby(recorder, old);
         recorder.awaitWhole();
         recorder.note(
-                cluster.name(), "every standby streams again, " + (recorder.millis() - agentStarted) + " ms later");
+                cluster.name(), "all standbys are streaming again after " + (recorder.millis() - agentStarted) + " ms");
         return new FailureReport(
-                old.name() + " comes back",
+                old.name() + " rejoins",
                 recorder.gap().millis(),
                 null,
                 recorder.millis() - agentStarted,
                 recorder.story());
     }
 
-    /// The node that was primary before the last failure; down now.
+    /// Returns the node whose host is down.
     public NodePlan deadNode() {
         return cluster.nodes().stream()
                 .filter(node -> !fleet.host(node).guardRuns())
                 .findFirst()
-                .orElseThrow(() -> new FleetException("every host of " + cluster.name() + " is up"));
+                .orElseThrow(() -> new FleetException("No host of " + cluster.name() + " is down"));
     }
 
     private FailureRecorder begin() {
@@ -102,33 +103,33 @@ public final class DemoFailures {
 
     private void awaitStandby(FailureRecorder recorder, NodePlan old) {
         recorder.await(
-                old.label() + " back as a standby that streams",
+                old.label() + " to rejoin as a streaming standby",
                 () -> fleet.servers()
                         .look(old)
                         .filter(look -> look.inRecovery() && look.receiving())
                         .isPresent());
-        recorder.note(old.name(), "is back as a standby and streams");
+        recorder.note(old.name(), "rejoined as a streaming standby");
     }
 
     private static FailureReport report(String title, FailureRecorder recorder, NodePlan successor) {
         return new FailureReport(title, recorder.gap().millis(), successor.name(), recorder.millis(), recorder.story());
     }
 
-    /// Tries to write where nobody may, and answers how the server refuses.
+    /// Tries to write to a node that must be read-only, and describes the rejection.
     private String refusedWrite(FailureRecorder recorder, NodePlan node) {
         ServerSnapshot look = recorder.awaitFound(
-                "an answer of " + node.label() + " after pg_ctl start",
+                "a response from " + node.label() + " after pg_ctl start",
                 () -> fleet.servers().look(node));
         if (look.isPrimary()) {
-            throw new FleetException(node.label() + " came up WRITABLE after a start by hand");
+            throw new FleetException(node.label() + " is WRITABLE after a manual start");
         }
         try (Connection connection = fleet.servers().connect(node, Secrets.APP, Secrets.APP);
                 Statement statement = connection.createStatement()) {
             statement.execute("INSERT INTO writes (id) VALUES (-1)");
         } catch (SQLException e) {
-            return "it refuses writes (" + firstLineOf(e) + ")";
+            return "it rejects writes (" + firstLineOf(e) + ")";
         }
-        throw new FleetException(node.label() + " ACCEPTED A WRITE after a start by hand");
+        throw new FleetException(node.label() + " ACCEPTED A WRITE after a manual start");
     }
 
     private static String firstLineOf(SQLException e) {

@@ -3,13 +3,13 @@ package io.pgbaton.fleet.demo;
 import java.util.List;
 import java.util.Map;
 
-/// The demo as data.
+/// The result of the demo, as printed by `--json`.
 public record DemoReport(
         boolean successful, Rows rows, List<FailureReport> acts, Map<String, Long> gapMedians, List<DemoCheck> checks) {
 
-    /// `lostInCrash` were acknowledged before a postmaster was killed on a living host, `lostWithHost` before a
-    /// whole host died: asynchronous replication can lose the latter, never the former. `firstLost` are some of
-    /// them, for whoever looks for the reason.
+    /// Row counts. `lostInCrash` rows were acknowledged before a postmaster crash, and `lostWithHost` rows before a
+    /// host loss. Asynchronous replication may lose rows only with a host. `firstLost` lists the first lost rows
+    /// for diagnosis.
     public record Rows(
             long acknowledged,
             long lostInCrash,
@@ -17,11 +17,11 @@ public record DemoReport(
             Map<String, Long> missingOn,
             List<LostRow> firstLost) {}
 
-    /// `rows` were acknowledged by the host that died and are gone; `receivable` of them so long before that a
-    /// streaming standby must have had them.
+    /// `rows` is the number of lost rows that the failed host had acknowledged. `receivable` is how many of them
+    /// were old enough that a streaming standby must have received them.
     public record WithHost(long rows, long receivable) {}
 
-    /// `beforeBlowMillis` is how long before the next kill it was acknowledged, by `node`.
+    /// A lost row that `node` acknowledged `beforeBlowMillis` before the next kill.
     public record LostRow(long id, String node, long beforeBlowMillis) {}
 
     public DemoReport {

@@ -23,13 +23,13 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
-/// One failure, from the blow until the cluster is as whole as it can be: what was seen meanwhile, on the servers
-/// and by the client, with what pgbaton's own events say.
+/// Records the timeline of one failure until the cluster has recovered: observations of the servers and the client,
+/// and pgbaton's events.
 public final class FailureRecorder {
 
     private static final Duration PATIENCE = Duration.ofMinutes(1);
 
-    /// Events that say nothing a reader of the story misses.
+    /// Events that add no information to the timeline.
     private static final List<String> QUIET =
             List.of(EventKind.CHILD_NODE_DISCONNECT.wireName(), EventKind.REQUEST_ACCEPTED.wireName());
 
@@ -58,7 +58,7 @@ public final class FailureRecorder {
         return beganNanos;
     }
 
-    /// Something happened just now.
+    /// Adds an observation at the current time.
     public void note(String who, String text) {
         moments.add(new TimedNote(millis(), who, text));
     }
@@ -73,25 +73,25 @@ public final class FailureRecorder {
         }
     }
 
-    /// What `look` finds first.
+    /// Waits until `look` returns a value.
     public <T> T awaitFound(String what, Supplier<Optional<T>> look) {
         return Deadline.in(PATIENCE).awaitFound(look).orElseThrow(() -> late(what));
     }
 
     private static FleetException late(String what) {
-        return new FleetException("not within " + PATIENCE.toSeconds() + " s: " + what);
+        return new FleetException("Timed out after " + PATIENCE.toSeconds() + " s waiting for " + what);
     }
 
-    /// Waits for another primary than `old`. No server is asked before the client has written there: a login costs the
-    /// processors what the failover needs.
+    /// Waits for a primary other than `old`. Does not query the servers until the client has written to the new
+    /// one, because new connections would take CPU time from the failover.
     public NodePlan awaitSuccessorOf(NodePlan old) {
-        await("acknowledged writes on another server than " + old.name(), () -> {
+        await("acknowledged writes on a server other than " + old.name(), () -> {
             List<AcknowledgedRow> log = writer.log();
             return !log.isEmpty()
                     && log.getLast().atNanos() > beganNanos
                     && !log.getLast().node().equals(old.name());
         });
-        return awaitFound("another primary of " + cluster.name() + " than " + old.name(), () -> successorOf(old));
+        return awaitFound("a primary of " + cluster.name() + " other than " + old.name(), () -> successorOf(old));
     }
 
     private Optional<NodePlan> successorOf(NodePlan old) {
@@ -110,7 +110,7 @@ public final class FailureRecorder {
                 () -> fleet.servers().isWhole(cluster));
     }
 
-    /// Waits until the client has written on `node`, and after it for a while: a gap needs two ends.
+    /// Waits for 20 consecutive writes on `node`, so that the write gap has an end.
     public void awaitWritesOn(NodePlan node) {
         await("acknowledged writes on " + node.label(), () -> {
             List<AcknowledgedRow> log = writer.log();
@@ -120,18 +120,18 @@ public final class FailureRecorder {
         });
     }
 
-    /// The stand-in for a host that `node` runs on.
+    /// Returns the simulated host of `node`.
     public Host host(NodePlan node) {
         return fleet.host(node);
     }
 
-    /// The longest gap since the failure began.
+    /// Returns the longest write gap since the failure started.
     public WriteGap gap() {
         return WriteGap.longest(writer.log(), beganNanos, System.nanoTime())
-                .orElseThrow(() -> new FleetException("the client wrote nothing"));
+                .orElseThrow(() -> new FleetException("The client wrote no rows"));
     }
 
-    /// Own observations and pgbaton's events, in the order of time.
+    /// Returns the observations and pgbaton's events in chronological order.
     public List<TimedNote> story() {
         List<TimedNote> story = new ArrayList<>(moments);
         WriteGap gap = gap();
@@ -142,7 +142,7 @@ public final class FailureRecorder {
         story.add(new TimedNote(
                 since(gap.after()),
                 "client",
-                "first acknowledged write on " + gap.after().node() + ": a gap of " + gap.millis() + " ms"));
+                "first acknowledged write on " + gap.after().node() + ", after a gap of " + gap.millis() + " ms"));
         for (ClusterEvent event : new MonitorApi(fleet.login()).events(cluster.name(), 200)) {
             if (!event.at().isBefore(began) && !QUIET.contains(event.subject().kind())) {
                 story.add(new TimedNote(

@@ -4,8 +4,8 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What came of one failure. `gapMillis` is the longest time without an acknowledged write, from the last one before to
-/// the first one after it; `wholeMillis` is when every standby streamed again.
+/// The result of one failure. `gapMillis` is the longest time between two acknowledged writes, and `wholeMillis` is
+/// the time until every standby was streaming again.
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record FailureReport(
         String title, long gapMillis, @Nullable String newPrimary, long wholeMillis, List<TimedNote> moments) {

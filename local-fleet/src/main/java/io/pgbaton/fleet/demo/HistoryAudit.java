@@ -18,7 +18,7 @@ import java.util.HashSet;
 import java.util.Set;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
-/// What is kept of a cluster: its events on the bus and their rows in the history database.
+/// Compares a cluster's events in Kafka with their rows in the history database.
 public final class HistoryAudit {
 
     private final Fleet fleet;
@@ -29,14 +29,14 @@ public final class HistoryAudit {
         this.cluster = cluster;
     }
 
-    /// Ids of the cluster's events on the bus that are not in the database.
+    /// Returns the IDs of the cluster's events that are in Kafka but not in the database.
     public Set<String> missing() {
         Set<String> missing = onBus();
         missing.removeAll(inDatabase());
         return missing;
     }
 
-    /// How many samples of replication were kept since `since`.
+    /// Counts the replication samples stored since `since`.
     public long samplesSince(Instant since) {
         String sql = "SELECT count(*) FROM repmgr.monitoring_history WHERE cluster = ? AND last_monitor_time >= ?";
         try (Connection connection = connect();
@@ -52,7 +52,7 @@ public final class HistoryAudit {
         }
     }
 
-    /// How long ago the newest sample of replication was taken.
+    /// Returns the age of the newest replication sample.
     public double newestSampleAgeSeconds() {
         String sql = "SELECT coalesce(extract(epoch FROM now() - max(last_monitor_time)), -1)"
                 + " FROM repmgr.monitoring_history WHERE cluster = ?";
@@ -85,7 +85,7 @@ public final class HistoryAudit {
         return ids;
     }
 
-    /// Ids of all events of the cluster, read from the beginning to what is the end now.
+    /// Returns the IDs of all of the cluster's events that are currently in Kafka.
     public Set<String> onBus() {
         Set<String> ids = new HashSet<>();
         try (CommittedReader events =
@@ -114,6 +114,6 @@ public final class HistoryAudit {
     }
 
     private static FleetException unreadable(SQLException e) {
-        return new FleetException("the history database does not answer: " + e.getMessage(), e);
+        return new FleetException("Failed to query the history database: " + e.getMessage(), e);
     }
 }

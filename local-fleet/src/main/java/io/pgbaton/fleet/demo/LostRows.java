@@ -11,13 +11,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Compares what the client was told with what every node has in the end.
+/// Compares the acknowledged rows with the rows that each node has at the end.
 final class LostRows {
 
     private static final Duration PATIENCE = Duration.ofSeconds(30);
     private static final int SHOWN = 10;
 
-    /// Within this a standby that streams has received what was acknowledged, on one machine.
+    /// The time within which a streaming standby on the same machine receives an acknowledged row.
     private static final Duration TIME_TO_RECEIVE = Duration.ofMillis(250);
 
     private final Fleet fleet;
@@ -30,13 +30,13 @@ final class LostRows {
         this.acknowledged = acknowledged;
     }
 
-    /// `blows` are the instants of the kills on the monotonic clock, in order; the last one took a whole host.
+    /// Counts the lost rows. `killTimes` are ascending monotonic times, and the last kill is the host loss.
     DemoReport.Rows after(List<Long> blows) {
         NodePlan primary = fleet.servers().requirePrimary(cluster);
         List<AcknowledgedRow> lost = on(primary);
         Map<String, Long> missingOn = new LinkedHashMap<>();
         for (NodePlan node : cluster.nodes()) {
-            // a standby gets the time to replay what it has received
+            // Give a standby time to replay the WAL that it has received.
             Deadline.in(PATIENCE).await(() -> on(node).size() == lost.size());
             missingOn.put(node.name(), (long) on(node).size());
         }
@@ -65,8 +65,8 @@ final class LostRows {
         return new DemoReport.LostRow(row.id(), row.node(), before);
     }
 
-    /// The index of the first kill after `row` was acknowledged. A row acknowledged by the dying server itself may
-    /// come a moment after the kill was begun.
+    /// Returns the index of the first kill after `row` was acknowledged. Allows a margin, because the server may
+    /// acknowledge a row just after the kill starts.
     private static int blowAfter(AcknowledgedRow row, List<Long> blows) {
         long margin = Duration.ofMillis(500).toNanos();
         int index = 0;

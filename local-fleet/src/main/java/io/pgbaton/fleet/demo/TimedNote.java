@@ -1,4 +1,4 @@
 package io.pgbaton.fleet.demo;
 
-/// Something that happened, in milliseconds since its failure began. `who` is a node, a part of pgbaton, or the client.
+/// A timeline entry, in milliseconds since the failure started. `who` is a node, an event type or the client.
 public record TimedNote(long millis, String who, String text) {}

@@ -1,4 +1,4 @@
-/// `./sandbox demo`: a fleet under failures, told as a story and checked.
+/// `./sandbox demo`: injects failures into a fleet, prints a timeline and checks the outcome.
 @NullMarked
 package io.pgbaton.fleet.demo;
 

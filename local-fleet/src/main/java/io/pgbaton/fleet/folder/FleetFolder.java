@@ -4,7 +4,7 @@ import io.pgbaton.fleet.plan.NodePlan;
 import io.pgbaton.fleet.plan.ServiceInstance;
 import java.nio.file.Path;
 
-/// Where everything of a fleet lies: one folder, removed as one.
+/// The layout of the directory that holds all files of a fleet.
 public record FleetFolder(Path root) {
 
     public Path state() {
@@ -20,32 +20,33 @@ public record FleetFolder(Path root) {
         return root.resolve("passfile");
     }
 
-    /// The superuser's password alone, for `initdb`.
+    /// A file with only the superuser's password, for `initdb`.
     public Path passwordFile() {
         return root.resolve("superuser.password");
     }
 
-    /// Certificates and keys, laid out as `pgbaton security init` does it: its commands work here, too.
+    /// Certificates and keys in the layout of `pgbaton security init`, so that the `security` commands work on
+    /// them.
     public Path security() {
         return root.resolve("security");
     }
 
-    /// Who issues the certificates ([io.pgbaton.authority.AuthorityFolder]).
+    /// The CA's files ([io.pgbaton.authority.AuthorityFolder]).
     public Path authority() {
         return security().resolve("authority");
     }
 
-    /// Whom a client of this fleet trusts.
+    /// The CA certificate that clients of this fleet trust.
     public Path trusted() {
         return authority().resolve("fleet.crt");
     }
 
-    /// By which the fleet's own tools log in, as its administrator.
+    /// The administrator credentials of the fleet's tools.
     public Path operatorCredentials() {
         return security().resolve("person-admin");
     }
 
-    /// The administrator's, for the services.
+    /// The administrator's token for the services.
     public Path token() {
         return security().resolve("admin.token");
     }
@@ -58,17 +59,17 @@ public record FleetFolder(Path root) {
         return security().resolve("node-" + node.cluster() + "-" + node.number());
     }
 
-    /// Of a broker or the history, by the name of its own folder.
+    /// The credentials of a broker or the history database, named after its directory `home`.
     public Path credentialsOfServer(Path home) {
         return security().resolve(home.getFileName().toString());
     }
 
-    /// The command line, set up for this fleet.
+    /// The CLI launcher that is configured for this fleet.
     public Path cli() {
         return root.resolve("bin").resolve("pgbaton");
     }
 
-    /// Copies of the programs, where the originals are out of reach for the servers' user.
+    /// Copies of the executables, for when the servers' OS user cannot access the originals.
     public Path programs() {
         return root.resolve("programs");
     }
@@ -90,7 +91,7 @@ public record FleetFolder(Path root) {
         return root.resolve("sinks");
     }
 
-    /// What the sinks received, a file each.
+    /// The messages that the sinks received, one file each.
     public Path inbox() {
         return sinks().resolve("inbox");
     }
@@ -127,12 +128,12 @@ public record FleetFolder(Path root) {
         return node(node).resolve("agent.log");
     }
 
-    /// What agent and guard keep, and by which they find each other.
+    /// The state directory that the agent and its guard share.
     public Path agentState(NodePlan node) {
         return node(node).resolve("state");
     }
 
-    /// Of the server as its agent starts it.
+    /// The server log of a server that its agent started.
     public Path postgresLog(NodePlan node) {
         return node(node).resolve("postgres.log");
     }

@@ -5,8 +5,8 @@ import io.pgbaton.fleet.process.ProcessId;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/// What is remembered of a fleet between two commands. `boot` names the run of the operating system under which the
-/// processes were started: after a reboot none of them is alive. `complete` says that everything came up once.
+/// The fleet state that persists between commands. `boot` is the boot ID under which the processes started, because
+/// none survives a reboot. `complete` is whether startup finished.
 public record FleetState(FleetPlan plan, String boot, boolean complete, Map<String, ProcessId> processes) {
 
     public FleetState {

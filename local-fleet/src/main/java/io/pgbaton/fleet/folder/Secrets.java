@@ -11,10 +11,10 @@ import java.security.SecureRandom;
 import java.util.Base64;
 import java.util.Properties;
 
-/// The passwords of one fleet, made when it is made. Its servers ask for them (scram-sha-256), as real ones would.
+/// The passwords of a fleet, generated when it is created. Its servers require scram-sha-256, as in production.
 ///
-/// `superuser` is the role `pgbaton`, which agents, replication and `pg_rewind` use; `app` is the demo's client;
-/// `webhook` signs webhooks.
+/// `superuser` is for the role `pgbaton`, which agents, replication and `pg_rewind` use. `app` is for the demo's
+/// client, and `webhook` signs webhooks.
 public record Secrets(String superuser, String app, String webhook) {
 
     public static final String SUPERUSER = "pgbaton";
@@ -31,7 +31,7 @@ public record Secrets(String superuser, String app, String webhook) {
         try (Reader reader = Files.newBufferedReader(file)) {
             properties.load(reader);
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot read " + file, e);
+            throw new UncheckedIOException("Cannot read " + file, e);
         }
         return new Secrets(
                 properties.getProperty("superuser", ""),
@@ -55,11 +55,11 @@ public record Secrets(String superuser, String app, String webhook) {
             Files.writeString(
                     folder.passfile(), "*:*:*:" + SUPERUSER + ":" + superuser + "\n*:*:*:" + APP + ":" + app + "\n");
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot write the passwords to " + folder.root(), e);
+            throw new UncheckedIOException("Cannot write the passwords to " + folder.root(), e);
         }
     }
 
-    /// Nobody else may read it, not even between its creation and the first byte.
+    /// Creates an empty file that only its owner can read from the start.
     private static void emptyAndPrivate(Path file) throws IOException {
         Files.deleteIfExists(file);
         Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));

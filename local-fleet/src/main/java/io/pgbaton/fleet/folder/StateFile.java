@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
-/// The fleet's state on disk, replaced as a whole: a reader never sees half of it.
+/// Stores the fleet's state. The file is replaced atomically, so a reader never sees a partial write.
 public final class StateFile {
 
     private static final ObjectMapper JSON = JsonCodec.mapper();
@@ -40,7 +40,7 @@ public final class StateFile {
                             ? state
                             : new FleetState(state.plan(), state.boot(), state.complete(), Map.of()));
         } catch (IOException e) {
-            throw new FleetException(file + " cannot be read: remove its folder and start again", e);
+            throw new FleetException("Cannot read " + file + ". Delete its directory and start again.", e);
         }
     }
 
@@ -50,12 +50,12 @@ public final class StateFile {
             JSON.writerWithDefaultPrettyPrinter().writeValue(next.toFile(), state);
             Files.move(next, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot write " + file, e);
+            throw new UncheckedIOException("Cannot write " + file, e);
         }
     }
 
     public synchronized void change(UnaryOperator<FleetState> change) {
-        write(change.apply(read().orElseThrow(() -> new FleetException(file + " is gone"))));
+        write(change.apply(read().orElseThrow(() -> new FleetException(file + " does not exist"))));
     }
 
     public void remember(String name, ProcessId process) {

@@ -1,4 +1,5 @@
-/// Where a fleet's data lies on disk, and what is remembered there of its processes.
+/// The description of a fleet: its planned components, addresses and ports, its directory layout and its stored
+/// state.
 @NullMarked
 package io.pgbaton.fleet.folder;
 

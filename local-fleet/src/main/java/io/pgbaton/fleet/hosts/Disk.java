@@ -10,13 +10,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/// A disk of its own for one folder: an ext4 file system in a file, which can fill up and break as a real one does.
+/// A dedicated disk for one directory: an ext4 file system in an image file, which can fill up and fail like a real
+/// disk.
 public final class Disk implements AutoCloseable {
 
     private static final Duration PATIENCE = Duration.ofMinutes(1);
     private static final int MB = 600;
 
-    /// Less than a segment of PostgreSQL's log (16 MB), more than an agent's small files need.
+    /// Less than a WAL segment (16 MB), but enough for an agent's small files.
     private static final int MB_LEFT = 6;
 
     private final Path image;
@@ -27,19 +28,19 @@ public final class Disk implements AutoCloseable {
         this.folder = folder;
     }
 
-    /// In one line why there can be no such disks here; empty when there can.
+    /// Returns the reason why this machine does not support such disks, or empty if it does.
     public static Optional<String> missing() {
         if (!Files.exists(Path.of("/dev/loop-control")) || !Files.isDirectory(Path.of("/sys/fs/ext4"))) {
-            return Optional.of("disks of their own need loop devices and ext4, which this system has not");
+            return Optional.of("dedicated disks require loop devices and ext4, which this system lacks");
         }
         ExternalCommand.Ended tools = ExternalCommand.tryToRun(
                 PATIENCE, List.of("sh", "-c", "command -v mkfs.ext4 && command -v fsck.ext4 && command -v findmnt"));
         return tools.status() == 0
                 ? Optional.empty()
-                : Optional.of("disks of their own need mkfs.ext4 and findmnt: install e2fsprogs and util-linux");
+                : Optional.of("dedicated disks require mkfs.ext4 and findmnt: install e2fsprogs and util-linux");
     }
 
-    /// Makes the file system in `image` and mounts it at `folder`.
+    /// Creates the file system in `image` and mounts it at `mountPoint`.
     public static Disk at(Path folder, Path image) {
         Folders.create(folder);
         Disk disk = new Disk(image, folder);
@@ -48,7 +49,7 @@ public final class Disk implements AutoCloseable {
         return disk;
     }
 
-    /// Nothing larger than a few megabytes fits any more.
+    /// Fills the disk until only a few megabytes are free.
     public void fill() {
         shell("free=$(df -m --output=avail '" + folder + "' | tail -n 1); fallocate -l $((free - " + MB_LEFT + "))M '"
                 + filler() + "'");
@@ -58,24 +59,24 @@ public final class Disk implements AutoCloseable {
         shell("rm -f '" + filler() + "'");
     }
 
-    /// What ext4 does with a disk that returns errors: read-only from now on, whoever has files open.
+    /// Triggers an ext4 error, which remounts the file system read-only even if files are open.
     public void turnReadOnly() {
         Path trigger = Path.of("/sys/fs/ext4", device(), "trigger_fs_error");
         try {
             Files.writeString(trigger, "1");
         } catch (IOException e) {
-            throw new FleetException("cannot break the file system at " + folder + ": " + e.getMessage(), e);
+            throw new FleetException("Cannot trigger a file system error at " + folder + ": " + e.getMessage(), e);
         }
     }
 
-    /// Checked and mounted again; nobody may have a file open.
+    /// Checks and remounts the file system. No file may be open.
     public void repair() {
-        // fsck says with status 1 that it has mended something
+        // Exit status 1 means that fsck corrected errors.
         shell("umount '" + folder + "'; fsck.ext4 -fy '" + image + "' || [ $? -eq 1 ]");
         mount();
     }
 
-    /// Nobody may have a file open. Repeating it does no harm.
+    /// Unmounts and deletes the disk. No file may be open. Idempotent.
     @Override
     public void close() {
         shell("! mountpoint -q '" + folder + "' || umount '" + folder + "'; rm -f '" + image + "'");
@@ -89,7 +90,7 @@ public final class Disk implements AutoCloseable {
         return folder.resolve("filler");
     }
 
-    /// `loop3`.
+    /// Returns the device name, such as `loop3`.
     private String device() {
         String source = ExternalCommand.run(PATIENCE, List.of("findmnt", "-n", "-o", "SOURCE", folder.toString()));
         return Path.of(source.strip()).getFileName().toString();

@@ -11,7 +11,7 @@ import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandle;
 import java.nio.file.Path;
 
-/// The few calls of Linux that Java has no word for.
+/// Linux system calls for which Java has no API.
 final class LinuxSyscalls {
 
     private static final int READ_WRITE = 2;
@@ -55,13 +55,13 @@ final class LinuxSyscalls {
         } catch (RuntimeException e) {
             throw e;
         } catch (Throwable e) {
-            throw new FleetException("cannot enter " + namespace, e);
+            throw new FleetException("Cannot enter " + namespace, e);
         } finally {
             close(descriptor);
         }
     }
 
-    /// Opens a device for reading and writing and sets it up with one `ioctl`. Answers its descriptor.
+    /// Opens a device for reading and writing, configures it with one `ioctl`, and returns its file descriptor.
     static int openDevice(Path device, long request, MemorySegment argument) {
         int descriptor = open(device, READ_WRITE);
         try (Arena arena = Arena.ofConfined()) {
@@ -72,16 +72,16 @@ final class LinuxSyscalls {
             close(descriptor);
             throw e;
         } catch (Throwable e) {
-            throw new FleetException("cannot set up " + device, e);
+            throw new FleetException("Cannot set up " + device, e);
         }
     }
 
-    /// How many bytes came; negative when the descriptor has ended.
+    /// Returns the number of bytes read, or a negative value on error.
     static long read(int descriptor, MemorySegment buffer) {
         return transfer(READ, descriptor, buffer);
     }
 
-    /// How many bytes went; negative when they were refused.
+    /// Returns the number of bytes written, or a negative value on error.
     static long write(int descriptor, MemorySegment buffer) {
         return transfer(WRITE, descriptor, buffer);
     }
@@ -91,7 +91,7 @@ final class LinuxSyscalls {
             int ignored = (int) CLOSE.invokeExact(arena.allocate(STATE), descriptor);
             assert ignored <= 0;
         } catch (Throwable e) {
-            throw new FleetException("cannot close a descriptor", e);
+            throw new FleetException("Cannot close a file descriptor", e);
         }
     }
 
@@ -99,7 +99,7 @@ final class LinuxSyscalls {
         try (Arena arena = Arena.ofConfined()) {
             return (long) call.invokeExact(arena.allocate(STATE), descriptor, buffer, buffer.byteSize());
         } catch (Throwable e) {
-            throw new FleetException("cannot transfer a packet", e);
+            throw new FleetException("Cannot transfer a packet", e);
         }
     }
 
@@ -111,18 +111,18 @@ final class LinuxSyscalls {
         } catch (RuntimeException e) {
             throw e;
         } catch (Throwable e) {
-            throw new FleetException("cannot open " + file, e);
+            throw new FleetException("Cannot open " + file, e);
         }
     }
 
     private static int check(int result, MemorySegment state, String what) {
         if (result < 0) {
-            throw new FleetException("cannot " + what + ": errno " + state.get(ValueLayout.JAVA_INT, ERRNO));
+            throw new FleetException("Cannot " + what + ": errno " + state.get(ValueLayout.JAVA_INT, ERRNO));
         }
         return result;
     }
 
-    // a native call is exactly what is wanted
+    // Native calls are the purpose of this class.
     @SuppressWarnings("restricted")
     private static MethodHandle handle(String name, FunctionDescriptor shape, Linker.Option... options) {
         Linker.Option[] all = new Linker.Option[options.length + 1];

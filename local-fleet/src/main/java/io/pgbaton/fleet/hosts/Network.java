@@ -11,11 +11,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Hosts that see each other through one bridge. The bridge lies in a namespace of its own, the *fabric*: nothing
-/// of this machine's own network is touched, its firewall neither, and the same addresses may exist many times.
+/// Simulated hosts connected by one bridge. The bridge is in a dedicated namespace, the *fabric*, so the machine's
+/// network and firewall are not changed, and several networks can use the same addresses.
 ///
-/// Every namespace bears the process that made it in its name, so that a later run can remove what a killed one
-/// left behind, and nothing else.
+/// Each namespace name identifies the process that created it. A later run can therefore remove exactly the
+/// namespaces that a killed run left behind.
 public final class Network implements AutoCloseable {
 
     private static final Duration PATIENCE = Duration.ofSeconds(60);
@@ -31,12 +31,13 @@ public final class Network implements AutoCloseable {
         this.cuts = new NetworkCuts(namespace(run, FABRIC), List.copyOf(hosts.values()));
     }
 
-    /// Makes a host for each name, with that address (all of one /24 network). Removes first what dead runs left.
+    /// Creates a host for each name, with the given address in one /24 network. First removes the leftovers of dead
+    /// runs.
     public static Network of(Map<String, String> addresses) {
         Requirements.demand();
         StaleRuns.sweep();
         ProcessId self = ProcessId.of(ProcessHandle.current().pid())
-                .orElseThrow(() -> new FleetException("this process is not in /proc"));
+                .orElseThrow(() -> new FleetException("Cannot find this process in /proc"));
         String run = StaleRuns.nameOf(self);
         Map<String, NetworkHost> hosts = new LinkedHashMap<>();
         addresses.forEach((name, address) ->
@@ -52,7 +53,7 @@ public final class Network implements AutoCloseable {
         return network;
     }
 
-    /// A new temporary folder that bears this run's name: should the run die, a later one removes it.
+    /// Creates a temporary directory named after this run, so that a later run can remove it if this one dies.
     public Path newFolder() {
         return Folders.temporary(run.substring("pgbaton-".length()));
     }
@@ -60,7 +61,7 @@ public final class Network implements AutoCloseable {
     public NetworkHost host(String name) {
         NetworkHost host = hosts.get(name);
         if (host == null) {
-            throw new FleetException("there is no host " + name + " in this network: " + hosts.keySet());
+            throw new FleetException("Unknown host " + name + ". This network has: " + hosts.keySet());
         }
         return host;
     }
@@ -73,18 +74,19 @@ public final class Network implements AutoCloseable {
         return cuts;
     }
 
-    /// Pulls the plug: the cable first, so that no goodbye gets out, then every process.
+    /// Simulates a power failure. Takes the link down first, so that peers see no connection close, and then kills
+    /// all processes.
     public void powerOff(NetworkHost host) {
         cable(host, "down");
         host.namespace().killAll();
     }
 
-    /// The cable is back; starting programs is the caller's business.
+    /// Brings the link up again. The caller must restart the processes.
     public void powerOn(NetworkHost host) {
         cable(host, "up");
     }
 
-    /// Kills what runs on the hosts and removes them. Repeating it does no harm.
+    /// Kills all processes on the hosts and removes the hosts. Idempotent.
     @Override
     public void close() {
         StaleRuns.remove(run);

@@ -13,9 +13,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/// Who does not reach whom, and how much gets lost. Packets vanish at the bridge without a word, as behind a broken
-/// switch: nobody is told that a connection is gone. Every change replaces the whole state in one step, so each of
-/// them may be repeated.
+/// Injects network partitions and packet loss. The bridge drops packets silently, like a broken switch, so peers
+/// are not notified of a lost connection. Each change replaces all rules atomically and is idempotent.
 public final class NetworkCuts {
 
     private static final int ALL = 100;
@@ -31,13 +30,13 @@ public final class NetworkCuts {
         this.all = all;
     }
 
-    /// What `from` sends does not arrive at `to`; the other direction is as it was.
+    /// Drops packets from `from` to `to`. The opposite direction is unchanged.
     public synchronized void oneWay(NetworkHost from, Collection<NetworkHost> to) {
         to.stream().filter(other -> !other.equals(from)).forEach(other -> pairs.add(pair(from, other)));
         apply();
     }
 
-    /// Neither hears the other.
+    /// Drops packets between `host` and `others` in both directions.
     public synchronized void between(NetworkHost host, Collection<NetworkHost> others) {
         others.stream().filter(other -> !other.equals(host)).forEach(other -> {
             pairs.add(pair(host, other));
@@ -46,7 +45,7 @@ public final class NetworkCuts {
         apply();
     }
 
-    /// Nobody hears `host`, and it hears nobody.
+    /// Drops all packets to and from `host`.
     public void isolate(NetworkHost host) {
         between(host, all);
     }
@@ -62,13 +61,13 @@ public final class NetworkCuts {
         apply();
     }
 
-    /// One packet in a hundred, or more of them, of whatever passes the bridge.
+    /// Drops `percent` percent of all packets that cross the bridge.
     public synchronized void lose(int percent) {
         lossPercent = percent;
         apply();
     }
 
-    /// Everybody hears everybody again.
+    /// Removes all partitions and packet loss.
     public synchronized void heal() {
         pairs.clear();
         lossPercent = 0;
@@ -83,7 +82,7 @@ public final class NetworkCuts {
         return from.address() + " . " + to.address();
     }
 
-    /// `add` before `delete`: deleting a table that is not there would be an error.
+    /// Adds the table before deleting it, because deleting a missing table is an error.
     private void apply() {
         List<String> lines = new ArrayList<>(List.of("add table bridge pgbaton", "delete table bridge pgbaton"));
         lines.add("table bridge pgbaton {");
@@ -114,7 +113,7 @@ public final class NetworkCuts {
                 Files.deleteIfExists(file);
             }
         } catch (IOException e) {
-            throw new FleetException("cannot write the rules of the network: " + e.getMessage(), e);
+            throw new FleetException("Cannot write the nftables rules: " + e.getMessage(), e);
         }
     }
 }

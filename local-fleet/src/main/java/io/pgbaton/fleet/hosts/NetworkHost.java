@@ -1,4 +1,4 @@
 package io.pgbaton.fleet.hosts;
 
-/// One host of a network. `port` is the name of its end of the cable at the bridge.
+/// A simulated host. `port` is the name of its interface on the bridge.
 public record NetworkHost(String name, String address, NetworkNamespace namespace, String port) {}

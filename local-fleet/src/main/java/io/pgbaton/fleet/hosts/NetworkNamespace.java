@@ -13,7 +13,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 
-/// A network namespace by its name, as `ip netns` knows it.
+/// A named network namespace, as managed by `ip netns`.
 public record NetworkNamespace(String name) {
 
     private static final Path ALL = Path.of("/run/netns");
@@ -23,12 +23,12 @@ public record NetworkNamespace(String name) {
         return ALL.resolve(name);
     }
 
-    /// What stands before a command so that it runs in here. The process keeps its id: nothing stays in between.
+    /// Returns the prefix that runs a command in this namespace. It execs the command, so the PID does not change.
     public List<String> entrance() {
         return List.of("nsenter", "--net=" + file(), "--");
     }
 
-    /// A thread in here: the sockets it opens, and those of every thread and process it starts, are this host's.
+    /// Creates a thread in this namespace. Its sockets, child threads and child processes inherit the namespace.
     public Thread thread(String threadName, Runnable work) {
         return Thread.ofPlatform().daemon().name(threadName).unstarted(() -> {
             enter();
@@ -36,7 +36,7 @@ public record NetworkNamespace(String name) {
         });
     }
 
-    /// Does `work` on a thread in here and answers what came of it.
+    /// Runs `work` on a thread in this namespace and returns its result.
     public <T> T call(Callable<T> work) {
         FutureTask<T> task = new FutureTask<>(work);
         thread("in " + name, task).start();
@@ -47,19 +47,19 @@ public record NetworkNamespace(String name) {
             if (cause instanceof FleetException known) {
                 throw known;
             }
-            throw new FleetException("in " + name + ": " + (cause == null ? e : cause).getMessage(), e);
+            throw new FleetException("Failed in namespace " + name + ": " + (cause == null ? e : cause).getMessage(), e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new FleetException("interrupted", e);
         }
     }
 
-    /// Moves the calling thread in here, for good.
+    /// Permanently moves the calling thread into this namespace.
     public void enter() {
         LinuxSyscalls.enterNetwork(file());
     }
 
-    /// Every process in here but this very program, however it was started.
+    /// Returns all processes in this namespace, except this JVM.
     public List<ProcessId> processes() {
         return ExternalCommand.run(PATIENCE, List.of("ip", "netns", "pids", name))
                 .lines()
@@ -71,7 +71,7 @@ public record NetworkNamespace(String name) {
                 .toList();
     }
 
-    /// SIGKILL to all of them, again until none is left: what is killed may just have started another one.
+    /// Sends SIGKILL to all processes until none is left, because a process may fork just before it is killed.
     public void killAll() {
         boolean gone = Deadline.in(PATIENCE).await(() -> {
             List<Long> pids = processes().stream().map(ProcessId::pid).toList();
@@ -79,7 +79,7 @@ public record NetworkNamespace(String name) {
             return pids.isEmpty();
         });
         if (!gone) {
-            throw new FleetException("some processes in " + name + " do not end");
+            throw new FleetException("Some processes in " + name + " did not exit");
         }
     }
 }

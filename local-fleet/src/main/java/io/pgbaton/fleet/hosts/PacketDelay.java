@@ -14,9 +14,9 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-/// Everything one host sends arrives later. Many kernels come without the queue that could do it (netem), so the
-/// packets take a way through this program: the host routes them into a tunnel, and each is put back after its
-/// time, from where it goes out as always. Connections stay, for addresses do not change.
+/// Delays all packets that one host sends. Many kernels lack netem, so the host routes its packets into a TUN
+/// device, and this class writes each one back after the delay. Addresses do not change, so existing connections
+/// survive.
 public final class PacketDelay implements AutoCloseable {
 
     private static final Duration PATIENCE = Duration.ofSeconds(20);
@@ -43,12 +43,12 @@ public final class PacketDelay implements AutoCloseable {
         this.descriptor = descriptor;
     }
 
-    /// Delays all that `host` sends from now on.
+    /// Starts delaying the packets that `host` sends.
     public static PacketDelay of(NetworkHost host, Duration delay) {
         int descriptor = host.namespace().call(PacketDelay::tunnel);
         PacketDelay slowness = new PacketDelay(host, delay, descriptor);
         String network = host.address().substring(0, host.address().lastIndexOf('.')) + ".0";
-        // what this host itself sends to its network takes the tunnel; what comes out of it, the cable
+        // Route locally generated packets into the tunnel, and forward the tunnel's output to the network.
         slowness.inside("""
                 ip link set slow0 up
                 echo 1 > /proc/sys/net/ipv4/ip_forward
@@ -58,12 +58,12 @@ public final class PacketDelay implements AutoCloseable {
                 ip route add %1$s/24 dev slow0 src %2$s table 101
                 ip rule add pref 101 iif lo to %1$s/24 lookup 101
                 """.formatted(network, host.address()));
-        slowness.begin("taking in", slowness::takeIn);
-        slowness.begin("letting out", slowness::letOut);
+        slowness.begin("reader", slowness::takeIn);
+        slowness.begin("writer", slowness::letOut);
         return slowness;
     }
 
-    /// Packets underway are lost, as TCP expects of a network. Repeating it does no harm.
+    /// Removes the delay. Packets in flight are dropped, which TCP tolerates. Idempotent.
     @Override
     public void close() {
         if (closed) {
@@ -97,7 +97,7 @@ public final class PacketDelay implements AutoCloseable {
         threads.add(thread);
     }
 
-    /// Ends when the tunnel is gone: then there is nothing to read.
+    /// Reads until the tunnel is deleted.
     private void takeIn() {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment buffer = arena.allocate(LARGEST_PACKET);
@@ -112,7 +112,7 @@ public final class PacketDelay implements AutoCloseable {
         }
     }
 
-    /// All wait equally long, so they leave in the order they came.
+    /// All packets have the same delay, so their order is preserved.
     private void letOut() {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment buffer = arena.allocate(LARGEST_PACKET);

@@ -9,31 +9,31 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// What this machine must offer for hosts of their own.
+/// Checks that this machine supports simulated hosts.
 public final class Requirements {
 
     private static final Duration PATIENCE = Duration.ofSeconds(20);
 
     private Requirements() {}
 
-    /// In one line what is missing and what to do about it; empty when nothing is.
+    /// Returns what is missing and how to fix it, or empty if nothing is missing.
     public static Optional<String> missing() {
         if (!ExternalCommand.run(PATIENCE, List.of("id", "-u")).strip().equals("0")) {
-            return Optional.of("hosts in network namespaces need root: run this as root (in a container or a virtual"
-                    + " machine: nothing outside the namespaces is changed)");
+            return Optional.of("hosts in network namespaces require root: run this as root, for example in a container"
+                    + " or a virtual machine (nothing outside the namespaces is changed)");
         }
         List<String> absent = Stream.of("ip", "nft", "nsenter", "setpriv")
                 .filter(program -> !isInstalled(program))
                 .toList();
         if (!absent.isEmpty()) {
-            return Optional.of("hosts in network namespaces need " + String.join(", ", absent)
+            return Optional.of("hosts in network namespaces require " + String.join(", ", absent)
                     + ": install the packages iproute2, nftables and util-linux");
         }
         ExternalCommand.Ended trial =
                 ExternalCommand.tryToRun(PATIENCE, List.of("unshare", "--net", "nft", "list", "ruleset"));
         return trial.status() == 0
                 ? Optional.empty()
-                : Optional.of("this system lets nobody make network namespaces with packet filters: "
+                : Optional.of("this system does not allow network namespaces with packet filters: "
                         + trial.output().strip());
     }
 

@@ -15,8 +15,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// Namespaces and folders of runs that ended without removing them. A name is `pgbaton-<pid>-<start
-/// ticks>-<host>`: only ours look like that, and only those whose maker is dead are touched.
+/// Removes the namespaces and directories that dead runs left behind. Only names of the form `pgbaton-<pid>-<start
+/// ticks>-<host>` whose creating process is dead are removed.
 final class StaleRuns {
 
     private static final Path ALL = Path.of("/run/netns");
@@ -43,7 +43,7 @@ final class StaleRuns {
         sweepFolders();
     }
 
-    /// Removes folders that dead runs left behind, with the disks that are mounted in them.
+    /// Unmounts the disks in the directories of dead runs, and deletes the directories.
     private static void sweepFolders() {
         for (String name : entries(TEMPORARY)) {
             Matcher ours = OURS.matcher(name);
@@ -71,9 +71,9 @@ final class StaleRuns {
         }
         for (String name : namesOf(run)) {
             ExternalCommand.Ended ended = ExternalCommand.tryToRun(PATIENCE, List.of("ip", "netns", "delete", name));
-            // another run may sweep at the same time
+            // Another run may be removing it concurrently.
             if (ended.status() != 0 && all().contains(name)) {
-                throw new FleetException("cannot remove the namespace " + name + ": " + ended.output());
+                throw new FleetException("Cannot remove namespace " + name + ": " + ended.output());
             }
         }
     }
@@ -93,7 +93,7 @@ final class StaleRuns {
         try (Stream<Path> entries = Files.list(folder)) {
             return entries.map(entry -> entry.getFileName().toString()).toList();
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot look into " + folder, e);
+            throw new UncheckedIOException("Cannot list " + folder, e);
         }
     }
 }

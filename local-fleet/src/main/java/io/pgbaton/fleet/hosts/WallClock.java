@@ -16,12 +16,11 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 
-/// A wall clock of its own for one host, which can be set wrong while its programs run: they are started with a library
-/// before libc (`wall-clock.c`) that reads from a file by how much. The monotonic clock stays right, as it does after
-/// `date -s`.
+/// A separate wall clock for one host, which can be shifted while its processes run. They preload a library
+/// (`wall-clock.c`) that reads the offset from a file. The monotonic clock is unaffected, as after `date -s`.
 ///
-/// libfaketime would do the same for other programs; a JVM beside it does nothing but wake up, since it turns the
-/// deadlines of monotonic waits into past ones.
+/// libfaketime does not work for a JVM: it turns the deadlines of monotonic waits into past times, so the JVM
+/// spins.
 public final class WallClock {
 
     private static final Duration PATIENCE = Duration.ofSeconds(30);
@@ -35,51 +34,50 @@ public final class WallClock {
         this.library = library;
     }
 
-    /// The clock of `host`, whose files lie in `folder`.
+    /// Returns the clock of `host`, whose files are in `directory`.
     public static WallClock of(NetworkHost host, Path folder) {
         return new WallClock(folder.resolve(host.name() + ".clock"), folder.resolve("wall-clock.so"));
     }
 
-    /// In one line why there can be no such clocks here; empty when there can.
+    /// Returns the reason why this machine does not support such clocks, or empty if it does.
     public static Optional<String> missing() {
         ExternalCommand.Ended compiler = ExternalCommand.tryToRun(PATIENCE, List.of("sh", "-c", "command -v cc"));
         return compiler.status() == 0
                 ? Optional.empty()
-                : Optional.of("clocks of their own need a C compiler: install gcc");
+                : Optional.of("separate clocks require a C compiler: install gcc");
     }
 
-    /// Makes what all clocks of `folder` have in common.
+    /// Compiles the library that all clocks in `directory` share.
     public static void prepare(Path folder) {
         Path source = folder.resolve(SOURCE);
         try (InputStream text = WallClock.class.getResourceAsStream(SOURCE)) {
             Files.copy(Objects.requireNonNull(text), source, StandardCopyOption.REPLACE_EXISTING);
         } catch (IOException e) {
-            throw new FleetException("cannot write " + source + ": " + e.getMessage(), e);
+            throw new FleetException("Cannot write " + source + ": " + e.getMessage(), e);
         }
         String library = folder.resolve("wall-clock.so").toString();
         ExternalCommand.run(
                 PATIENCE, List.of("cc", "-O2", "-shared", "-fPIC", "-o", library, source.toString(), "-ldl"));
     }
 
-    /// What stands before a command so that it goes by this clock. The process keeps its id.
+    /// Returns the prefix that runs a command with this clock. The PID does not change.
     public List<String> entrance() {
         return List.of("env", "LD_PRELOAD=" + library, "PGBATON_CLOCK=" + file);
     }
 
-    /// From now on every program of the host sees a clock that is `wrong` ahead of the right one, or behind it when
-    /// that is negative.
+    /// Sets the host's clock `offset` ahead of the real time, or behind it if `offset` is negative.
     public void jump(Duration wrong) {
-        // in one write to the same file: every program has it mapped
+        // Update the file in place with one write, because every process has it mapped.
         ByteBuffer seconds = ByteBuffer.allocate(Long.BYTES).order(ByteOrder.nativeOrder());
         seconds.putLong(wrong.toSeconds()).flip();
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
             channel.write(seconds, 0);
         } catch (IOException e) {
-            throw new FleetException("cannot set the clock " + file + ": " + e.getMessage(), e);
+            throw new FleetException("Cannot set the clock " + file + ": " + e.getMessage(), e);
         }
     }
 
-    /// Whether any program goes by it.
+    /// Whether this clock has been set up.
     public boolean exists() {
         return Files.exists(file);
     }

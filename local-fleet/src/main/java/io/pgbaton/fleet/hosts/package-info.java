@@ -1,4 +1,4 @@
-/// Hosts on one machine: network namespaces on a bridge, which can be cut off, slowed down and powered off.
+/// Simulated hosts on one machine: network namespaces on a bridge that can be partitioned, delayed and powered off.
 @NullMarked
 package io.pgbaton.fleet.hosts;
 

@@ -50,7 +50,7 @@ public final class SwitchoverScenarios {
         return List.of(
                 scenario(
                         "pooler-busy", "a transaction stays open in PgBouncer", Expectation.Handovers.NONE, testbed -> {
-                            try (PgBouncer pooler = PgBouncer.beside(testbed.fleet(), SwitchoverStep.sibling(testbed));
+                            try (PgBouncer pooler = PgBouncer.startOn(testbed.fleet(), SwitchoverStep.sibling(testbed));
                                     Connection client = pooler.connect();
                                     Statement statement = client.createStatement()) {
                                 client.setAutoCommit(false);
@@ -218,7 +218,7 @@ public final class SwitchoverScenarios {
 
     private static Scenario pooler(String name, String title, Consumer<PgBouncer> blow) {
         return scenario(name, title, Expectation.Handovers.AT_MOST_ONE, testbed -> {
-            try (PgBouncer pooler = PgBouncer.beside(testbed.fleet(), SwitchoverStep.sibling(testbed))) {
+            try (PgBouncer pooler = PgBouncer.startOn(testbed.fleet(), SwitchoverStep.sibling(testbed))) {
                 AtomicReference<CliProcess> console = new AtomicReference<>();
                 testbed.bus().awaitPhase(Phase.Stopping.class, () -> console.set(ask(testbed)));
                 blow.accept(pooler);
