@@ -22,17 +22,17 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// `pgbaton adopt`, with a recorded survey in place of an agent program that asks a server.
+/// Tests `pgbaton adopt` with a stub agent that returns a recorded survey.
 class AdoptTest {
 
     private static final Finding MUST = new Finding(
             Finding.Level.MUST,
             "wal_level",
             "minimal",
-            "nobody can stream",
+            "streaming replication is disabled",
             "ALTER SYSTEM SET wal_level = 'replica';",
             true);
-    private static final Finding FINE = Finding.fine("hot_standby", "on", "is needed");
+    private static final Finding FINE = Finding.fine("hot_standby", "on", "is required");
 
     @TempDir
     Path directory;
@@ -61,7 +61,7 @@ class AdoptTest {
     }
 
     @Test
-    void withNothingInTheWayAgentConfIsWrittenAndTheNextStepsAreSaid() throws IOException {
+    void writesAgentConfAndPrintsNextSteps() throws IOException {
         finds(RecordedSurvey.RUNS, FINE);
         Run run = prepare();
 
@@ -72,14 +72,14 @@ class AdoptTest {
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(conf)))
                 .isEqualTo("rw-r-----");
         assertThat(run.out())
-                .contains("fine    hot_standby: on", "promote_command: the agent promotes by itself")
+                .contains("fine    hot_standby: on", "promote_command: the agent promotes automatically")
                 .contains(
-                        "stop repmgrd on every node: n1 (pid 4711)",
-                        "without one, an outage of Kafka stops the primary");
+                        "Stop repmgrd on every node: n1 (pid 4711)",
+                        "Without one, a Kafka outage stops the primary");
     }
 
     @Test
-    void anAgentThatOthersReachNeedsCredentialsOrTheWordThatItHasNone() throws IOException {
+    void requiresCredentialsOrInsecureForReachableAgent() throws IOException {
         finds(RecordedSurvey.RUNS, FINE);
         Run run = adopt("--cluster", "orders", "--bus", "kafka:9092");
 
@@ -93,28 +93,28 @@ class AdoptTest {
     }
 
     @Test
-    void aLoginToKafkaStaysInItsOwnFile() throws IOException {
+    void includesKafkaCredentialsFromSeparateFile() throws IOException {
         finds(RecordedSurvey.RUNS, FINE);
         prepare("--bus-conf", "/etc/pgbaton/kafka.conf");
         assertThat(Files.readString(conf)).contains("include='/etc/pgbaton/kafka.conf'\n");
-        assertThat(prepare().out()).contains("is as it has to be");
+        assertThat(prepare().out()).contains("is up to date");
     }
 
     @Test
-    void whatMustBeMendedIsSaidWithItsRemedyAndNothingIsWritten() throws IOException {
+    void reportsBlockersWithFixAndWritesNothing() throws IOException {
         finds(RecordedSurvey.RUNS, MUST, FINE);
         Run run = prepare("--terse");
 
         assertThat(run.code()).isEqualTo(ExitCode.ISSUES_FOUND);
         assertThat(run.out())
-                .contains("must    wal_level: minimal (nobody can stream)")
-                .contains("ALTER SYSTEM SET wal_level = 'replica';  -- needs a restart")
+                .contains("must    wal_level: minimal (streaming replication is disabled)")
+                .contains("ALTER SYSTEM SET wal_level = 'replica';  -- requires a restart")
                 .doesNotContain("hot_standby");
         assertThat(conf).doesNotExist();
     }
 
     @Test
-    void aDryRunNeedsNeitherNameNorBusAndWritesNothing() throws IOException {
+    void dryRunNeedsNoClusterOrKafkaAndWritesNothing() throws IOException {
         finds(RecordedSurvey.RUNS, FINE);
 
         assertThat(adopt("--dry-run").code()).isEqualTo(ExitCode.SUCCESS);
@@ -125,7 +125,7 @@ class AdoptTest {
     }
 
     @Test
-    void aSecretIsWrittenAndNeverShown() throws IOException {
+    void writesSecretWithoutPrintingIt() throws IOException {
         finds(RecordedSurvey.RUNS, FINE);
         Path secret = Files.writeString(directory.resolve("secret"), "0123456789abcdef0123\n");
         Run run = prepare("--secret-file", secret.toString());
@@ -136,19 +136,19 @@ class AdoptTest {
     }
 
     @Test
-    void againItIsAsItHasToBeAndAnotherFileIsNotOverwritten() throws IOException {
+    void isIdempotentAndOverwritesOnlyWithForce() throws IOException {
         finds(RecordedSurvey.RUNS, FINE);
         prepare();
 
-        assertThat(adopt().out()).contains("is as it has to be");
+        assertThat(adopt().out()).contains("is up to date");
         Files.writeString(conf, "node_id=1\n");
         assertThat(prepare().code()).isEqualTo(ExitCode.BAD_CONFIG);
-        assertThat(prepare().err()).contains("--force overwrites it");
+        assertThat(prepare().err()).contains("use --force to overwrite it");
         assertThat(prepare("--force").code()).isEqualTo(ExitCode.SUCCESS);
     }
 
     @Test
-    void aFileThatTheAgentWouldRefuseIsNotLeftBehind() throws IOException {
+    void leavesNoFileIfAgentRejectsIt() throws IOException {
         finds(RecordedSurvey.RUNS, FINE);
         Files.writeString(directory.resolve("home/bin/refusal"), "pgbaton-agent: bus: host:port\n");
         Run run = prepare();
@@ -160,7 +160,7 @@ class AdoptTest {
     }
 
     @Test
-    void undoTakesBackWhatAdoptHasMadeAndNothingElse() throws IOException {
+    void undoRemovesOnlyFilesThatAdoptCreated() throws IOException {
         finds(RecordedSurvey.RUNS, FINE);
         prepare("--http-listen", "127.0.0.1:1");
 
@@ -170,12 +170,12 @@ class AdoptTest {
         assertThat(conf).doesNotExist();
         assertThat(adopt("--undo").out()).contains("nothing to undo");
         Files.writeString(conf, "node_id=1\n");
-        assertThat(adopt("--undo").err()).contains("was not made by adopt");
+        assertThat(adopt("--undo").err()).contains("was not created by adopt");
         assertThat(conf).exists();
     }
 
     @Test
-    void undoTakesAGuardsStandbySignalFromAPrimary() throws IOException {
+    void undoRemovesStandbySignalFromPrimary() throws IOException {
         finds(RecordedSurvey.RUNS, FINE);
         prepare("--http-listen", "127.0.0.1:1");
         Path signal = Files.createFile(directory.resolve("standby.signal"));
@@ -185,16 +185,16 @@ class AdoptTest {
     }
 
     @Test
-    void nobodyIsRegisteredBesideARepmgrd() throws IOException {
+    void finishIsRefusedWhileRepmgrdRuns() throws IOException {
         finds(RecordedSurvey.RUNS, FINE);
         Run run = adopt("--finish", "--cluster", "orders");
 
         assertThat(run.code()).isEqualTo(ExitCode.ISSUES_FOUND);
-        assertThat(run.err()).contains("repmgrd is not stopped on n1 (10.0.0.1), running (pid 4711)");
+        assertThat(run.err()).contains("stop repmgrd on n1 (10.0.0.1), running (pid 4711)");
     }
 
     @Test
-    void whoIsMissingIsNamed() throws IOException {
+    void finishListsNodesThatHaveNotJoined() throws IOException {
         finds(RecordedSurvey.STOPPED, FINE);
         ClusterView.Reign reign = new ClusterView.Reign(new Term(1), new NodeId(1), null, null);
         ClusterView view = new ClusterView(Fleet.ORDERS, 3, reign, new Phase.Steady(), List.of());
@@ -202,7 +202,7 @@ class AdoptTest {
             Run run = adopt("--finish", "--cluster", "orders", "--wait", "0", "--failover-url", failover.url());
 
             assertThat(run.code()).isEqualTo(ExitCode.ISSUES_FOUND);
-            assertThat(run.err()).contains("not yet members are n1, n2: start their agents");
+            assertThat(run.err()).contains("have not joined yet: n1, n2. Start their agents");
             assertThat(adopt("--finish", "--dry-run", "--json", "--cluster", "orders", "--failover-url", failover.url())
                             .out())
                     .contains("\"primary\" : 1");
@@ -210,7 +210,7 @@ class AdoptTest {
     }
 
     @Test
-    void aServerThatCannotBeReachedIsSaidInOneLine() throws IOException {
+    void reportsUnreachableServerOnOneLine() throws IOException {
         Files.writeString(
                 directory.resolve("home/bin/pgbaton-agent"),
                 "#!/bin/sh\necho 'pgbaton-agent: 10.0.0.1 port 5432: connection refused' >&2\nexit 6\n",
@@ -222,10 +222,10 @@ class AdoptTest {
     }
 
     @Test
-    void withoutAnInstallationAroundItItSaysSo() {
+    void failsOutsideCompleteInstallation() {
         Run run = Run.in(Map.of(), directory, Terminal.plain(), "adopt", "--dry-run");
 
         assertThat(run.code()).isEqualTo(ExitCode.BAD_CONFIG);
-        assertThat(run.err()).contains("run adopt by the pgbaton of an installation");
+        assertThat(run.err()).contains("run adopt from a complete pgbaton installation");
     }
 }

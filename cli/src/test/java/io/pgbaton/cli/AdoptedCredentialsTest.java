@@ -20,7 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// `pgbaton adopt --join`: a node that comes from repmgr gets its certificate from a failover service, over real TLS.
+/// Tests that `pgbaton adopt --join` obtains a certificate from a failover service over TLS.
 class AdoptedCredentialsTest {
 
     @TempDir
@@ -56,7 +56,7 @@ class AdoptedCredentialsTest {
     }
 
     @Test
-    void aJoinTokenGivesTheNodeItsCertificateAndUndoTakesItBack() throws IOException {
+    void joinCreatesCredentialsAndUndoRemovesThem() throws IOException {
         RecordedSurvey node = RecordedSurvey.installed(directory);
         node.finds(RecordedSurvey.RUNS);
         String token = security("join", "orders", "1").out().strip();
@@ -78,14 +78,14 @@ class AdoptedCredentialsTest {
         assertThat(CertificateHosts.of(
                         PemFile.certificates(credentials.resolve("tls.crt")).getFirst()))
                 .contains("db1", "127.0.0.1");
-        assertThat(node.adopt().out()).contains("is as it has to be");
+        assertThat(node.adopt().out()).contains("is up to date");
         assertThat(node.adopt("--undo", "--dry-run").out()).contains(credentials + " would be removed");
-        assertThat(node.adopt("--undo").out()).contains("agent.conf and " + credentials + " are removed");
+        assertThat(node.adopt("--undo").out()).contains("agent.conf and " + credentials + " were removed");
         assertThat(credentials).doesNotExist();
     }
 
     @Test
-    void credentialsThatAreThereAreUsedAndStay() throws IOException {
+    void usesAndKeepsExistingCredentials() throws IOException {
         RecordedSurvey node = RecordedSurvey.installed(directory);
         node.finds(RecordedSurvey.RUNS);
         Path credentials = directory.resolve("credentials");

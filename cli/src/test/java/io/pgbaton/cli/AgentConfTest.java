@@ -20,22 +20,22 @@ class AgentConfTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"''", "x", "\\'", "a=b "})
-    void aMegabyteIsRead(String piece, @TempDir Path directory) throws IOException {
+    void parsesMegabyteValue(String piece, @TempDir Path directory) throws IOException {
         String million = piece.repeat(1_000_000 / piece.length());
         Path file = Files.writeString(directory.resolve("a.conf"), "conninfo = 'password=" + million + "'\n");
         assertThat(AgentConf.read(file).dump()).isNotNull();
     }
 
     @Test
-    void aSettingThatStandsTwiceIsRefused(@TempDir Path directory) throws IOException {
+    void rejectsDuplicateSetting(@TempDir Path directory) throws IOException {
         Path file = Files.writeString(directory.resolve("a.conf"), "node_id = 1\n\nnode_id = 2\n");
         assertThatThrownBy(() -> AgentConf.read(file))
                 .isInstanceOf(CommandFailed.class)
-                .hasMessageContaining("line 3: node_id is set already in line 1");
+                .hasMessageContaining("line 3: node_id is already set in line 1");
     }
 
     @Test
-    void aRepmgrConfMayMapSeveralTablespaces(@TempDir Path directory) throws IOException {
+    void mergesRepeatedTablespaceMappings(@TempDir Path directory) throws IOException {
         Path file = Files.writeString(
                 directory.resolve("repmgr.conf"),
                 "node_id=1\ntablespace_mapping='/a=/b'\ntablespace_mapping='/c=/d'\n");
@@ -43,7 +43,7 @@ class AgentConfTest {
     }
 
     @Test
-    void whatAllNodesHaveInCommonMayStandInAFileOfItsOwn(@TempDir Path directory) throws IOException {
+    void readsIncludedFiles(@TempDir Path directory) throws IOException {
         Files.writeString(directory.resolve("common.conf"), "cluster = orders\ninclude = 'node.conf'\n");
         Path node =
                 Files.writeString(directory.resolve("node.conf"), "include_if_exists = 'absent.conf'\nnode_id = 2\n");
@@ -55,11 +55,11 @@ class AgentConfTest {
         assertThat(conf.node()).contains(new NodeId(2));
         Files.writeString(file, "node_id = 3\n", StandardOpenOption.APPEND);
         assertThatThrownBy(() -> AgentConf.read(file))
-                .hasMessageContaining("line 2: node_id is set already in " + node + ", line 2");
+                .hasMessageContaining("line 2: node_id is already set in " + node + ", line 2");
     }
 
     @Test
-    void aDumpHidesAlsoWhatKafkaQuotes(@TempDir Path directory) throws IOException {
+    void dumpMasksDoubleQuotedPassword(@TempDir Path directory) throws IOException {
         Path file = Files.writeString(
                 directory.resolve("agent.conf"), "sasl.jaas.config = 'Plain username=\"a\" password=\"b c\";'\n");
         assertThat(AgentConf.read(file).dump())

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// repmgr's other words for a command do what the command does.
+/// Tests that repmgr's command aliases behave like the commands they stand for.
 class AliasesTest {
 
     private final RecordedService failover = new RecordedService();
@@ -32,9 +32,9 @@ class AliasesTest {
         "primary status --node-id 2, node status --node-id 2",
         "standby status --node-id 2 --csv, node status --node-id 2 --csv",
     })
-    void whatIsShownIsTheSame(String alias, String command) {
+    void aliasPrintsSameOutput(String alias, String command) {
         monitor.answering("/api/v1/clusters/orders", Fleet.healthyOrders());
-        monitor.answering("/api/v1/events", List.of(Fleet.event("standby_promote", null, true, "so")));
+        monitor.answering("/api/v1/events", List.of(Fleet.event("standby_promote", null, true, "promoted")));
         failover.answering("/api/v1/clusters/orders/view", Fleet.view(1, 7));
 
         Run said = run(alias);
@@ -50,7 +50,7 @@ class AliasesTest {
         "daemon pause, pause",
         "daemon unpause, resume",
     })
-    void whatIsAskedForIsTheSame(String alias, String wish) {
+    void aliasSubmitsSameRequest(String alias, String wish) {
         failover.answering("/api/v1/clusters/orders/view", Fleet.view(1, 7));
         failover.ask(State.DONE, alias.split(" "));
 
@@ -58,10 +58,10 @@ class AliasesTest {
     }
 
     @Test
-    void helpTellsTheOtherNamesAndLeavesOutTheVerbsOfOtherObjects() {
+    void helpListsAliasesButHidesVerbsOfOtherObjects() {
         assertThat(Run.of("--help").out()).contains("primary, master");
         assertThat(Run.of("cluster", "--help").out()).contains("event, events");
-        assertThat(Run.of("standby", "--help").out()).contains("switchover").doesNotContain("Checks one node");
+        assertThat(Run.of("standby", "--help").out()).contains("switchover").doesNotContain("Runs health checks");
     }
 
     private Run run(String command) {

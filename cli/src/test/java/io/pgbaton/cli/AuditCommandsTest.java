@@ -23,7 +23,7 @@ class AuditCommandsTest {
     private final AuditEntry first = after(AuditEntry.NONE, "switchover");
     private final AuditEntry second = after(first, "pause");
 
-    /// As the database writes it.
+    /// Builds the next entry with the same hash chain as the history database.
     private static AuditEntry after(AuditEntry before, String action) {
         ClusterEvent event = new ClusterEvent(
                 "event-" + action,
@@ -33,7 +33,7 @@ class AuditCommandsTest {
                 new ClusterEvent.Outcome(
                         true,
                         Severity.INFO,
-                        "alice may: " + action,
+                        "alice requested " + action,
                         Map.of("principal", "alice", "address", "10.0.0.7")));
         String text = new String(JsonCodec.write(event), StandardCharsets.UTF_8);
         try {
@@ -56,11 +56,11 @@ class AuditCommandsTest {
     }
 
     @Test
-    void showsWhoAskedForWhat() {
+    void showListsEntries() {
         try (RecordedService monitor = new RecordedService().answering(PATH, List.of(second, first))) {
             Run shown = Run.of("audit", "show", "--monitor-url", monitor.url());
             assertThat(shown.out())
-                    .contains("| alice | 10.0.0.7 | orders  | access_granted | alice may: pause")
+                    .contains("| alice | 10.0.0.7 | orders  | access_granted | alice requested pause")
                     .contains("switchover");
             assertThat(Run.of("audit", "show", "--json", "--monitor-url", monitor.url())
                             .code())
@@ -70,25 +70,25 @@ class AuditCommandsTest {
     }
 
     @Test
-    void aWholeAuditIsWholeAndSaysWhereItEnds() {
+    void verifyAcceptsIntactLogAndPrintsLastEntry() {
         String end = "2:" + second.hash();
         assertThat(verify(List.of(List.of(first), List.of(second), List.of())))
-                .isEqualTo(new Run(ExitCode.SUCCESS, "whole: 2 entries\nits end: " + end + "\n", ""));
+                .isEqualTo(new Run(ExitCode.SUCCESS, "Audit log is intact: 2 entries\nLast entry: " + end + "\n", ""));
         assertThat(verify(List.of(List.of(first, second), List.of()), "--known", "1:" + first.hash(), "--json")
                         .out())
                 .contains("\"entries\" : 2");
     }
 
     @Test
-    void whatWasChangedTakenOutOrCutOffIsFound() {
+    void verifyDetectsModifiedDeletedAndTruncatedEntries() {
         AuditEntry forged = new AuditEntry(2, second.event().replace("alice", "bob"), second.hash());
         assertThat(verify(List.of(List.of(first, forged), List.of())))
                 .satisfies(run -> assertThat(run.code()).isEqualTo(ExitCode.ISSUES_FOUND))
-                .satisfies(run -> assertThat(run.err()).contains("entry 2 of the audit is not what was written after"));
+                .satisfies(run -> assertThat(run.err()).contains("audit log entry 2 does not match the hash chain after"));
         assertThat(verify(List.of(List.of(second), List.of())).err()).contains("after entry 0");
         assertThat(verify(List.of(List.of(first), List.of()), "--known", "2:" + second.hash())
                         .err())
-                .contains("the audit has no entry 2:", "its end was cut off");
-        assertThat(verify(List.of(List.of()), "--known", "2").err()).contains("is no entry");
+                .contains("the audit log has no entry 2:", "it was rewritten or truncated");
+        assertThat(verify(List.of(List.of()), "--known", "2").err()).contains("is invalid");
     }
 }

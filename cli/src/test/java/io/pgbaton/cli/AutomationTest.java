@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// What is asked of pgbaton about its acting by itself.
+/// Tests the commands that control automatic failover.
 class AutomationTest {
 
     private final RecordedService failover = new RecordedService();
@@ -32,12 +32,12 @@ class AutomationTest {
     @CsvSource({
         "service, unpause, '{\"type\":\"resume\"}', automatic failover of orders is on again",
         "service, resume, '{\"type\":\"resume\"}', automatic failover of orders is on again",
-        "cluster, acknowledge, '{\"type\":\"acknowledge\"}', the next failover of orders need not wait",
-        "cluster, accept-loss, '{\"type\":\"accept-loss\"}', the election of orders goes on with what there is",
+        "cluster, acknowledge, '{\"type\":\"acknowledge\"}', the next failover of orders will not be delayed",
+        "cluster, accept-loss, '{\"type\":\"accept-loss\"}', the election in orders continues with the reachable nodes",
         "service, pause, '{\"type\":\"pause\",\"reason\":\"maintenance\"}', "
-                + "automatic failover of orders is paused until somebody says unpause",
+                + "automatic failover of orders is paused until you run pgbaton service unpause",
     })
-    void eachAsksForOneThingAndSaysWhatHoldsNow(String object, String verb, String wish, String end) {
+    void submitsRequestAndPrintsResult(String object, String verb, String wish, String end) {
         Run run = failover.ask(State.DONE, object, verb);
 
         assertThat(failover.asked().getFirst()).endsWith("\"wish\":" + wish + "}");
@@ -47,14 +47,14 @@ class AutomationTest {
 
     @ParameterizedTest
     @CsvSource({"cluster, acknowledge", "cluster, accept-loss", "service, pause", "service, unpause"})
-    void theClusterIsNamedAsInEveryOtherCommand(String object, String verb) {
+    void acceptsClusterAsArgument(String object, String verb) {
         assertThat(failover.ask(State.DONE, object, verb, "orders").code()).isEqualTo(ExitCode.SUCCESS);
         assertThat(failover.ask(State.DONE, object, verb, "billing").err())
-                .contains("billing and --cluster orders: give one of them");
+                .contains("billing and --cluster orders conflict");
     }
 
     @Test
-    void aPauseHasAnEndAndAReason() {
+    void pauseSendsExpiryAndReason() {
         Run run = failover.ask(State.DONE, "service", "pause", "--for", "2h", "--reason", "new switch");
 
         assertThat(failover.asked().getFirst())
@@ -65,7 +65,7 @@ class AutomationTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"0h", "2 hours", "h", "-1d", ""})
-    void aPauseOfNoKnownLengthIsNotAskedFor(String length) {
+    void pauseRejectsInvalidDuration(String length) {
         Run run = failover.ask(State.DONE, "service", "pause", "--for", length);
 
         assertThat(run.err()).contains("--for").contains("such as 2h");
@@ -74,25 +74,25 @@ class AutomationTest {
     }
 
     @Test
-    void labelsAreSetAndTakenBack() {
+    void setsAndRemovesLabels() {
         Run run = failover.ask(State.DONE, "cluster", "label", "orders", "tier=1", "team=payments", "--remove", "env");
 
         assertThat(failover.asked().getFirst())
                 .endsWith("\"wish\":{\"type\":\"label-cluster\",\"labels\":{\"team\":\"payments\",\"tier\":\"1\"},"
                         + "\"removed\":[\"env\"]}}");
-        assertThat(run.out()).endsWith(": the labels of orders are changed\n");
+        assertThat(run.out()).endsWith(": the labels of orders were updated\n");
         assertThat(failover.ask(State.DONE, "cluster", "label", "tier=2").code())
                 .isEqualTo(ExitCode.SUCCESS);
     }
 
     @ParameterizedTest
     @CsvSource({
-        "orders, which label? give NAME=VALUE",
+        "orders, no label specified: use NAME=VALUE",
         "Tier=1, such as team=payments",
         "tier=, such as team=payments",
-        "location=dc1, is not cluster"
+        "location=dc1, must not be cluster"
     })
-    void whatIsNoLabelIsNotAskedFor(String word, String line) {
+    void rejectsInvalidLabel(String word, String line) {
         Run run = failover.ask(State.DONE, "cluster", "label", word);
 
         assertThat(run.err()).contains(line).hasLineCount(1);
@@ -101,16 +101,16 @@ class AutomationTest {
     }
 
     @Test
-    void aRefusalEndsWithOne() {
+    void refusedRequestExitsWith1() {
         Run run = failover.ask(State.REFUSED, "cluster", "accept-loss", "--to-node-id", "3");
 
         assertThat(failover.asked().getFirst()).contains("{\"type\":\"accept-loss\",\"to\":3}");
-        assertThat(run.err()).isEqualTo("pgbaton: accepted loss of orders: so\n");
+        assertThat(run.err()).isEqualTo("pgbaton: acceptance of data loss in orders: some reason\n");
         assertThat(run.code()).isEqualTo(ExitCode.BAD_CONFIG);
     }
 
     @Test
-    void statusTellsWhoPausedAndUntilWhen() {
+    void statusShowsPauseOwnerAndExpiry() {
         ClusterPolicy.Pause pause =
                 new ClusterPolicy.Pause("alice", "new switch", Fleet.NOON, Instant.parse("2026-11-23T13:00:00Z"));
         ClusterPolicy policy = new ClusterPolicy(
@@ -162,7 +162,7 @@ class AutomationTest {
     }
 
     @Test
-    void statusTellsWhatIsWrongWithTheBus() {
+    void statusReportsKafkaProblems() {
         failover.answering("/api/v1/clusters/orders/view", ClusterView.empty(Fleet.ORDERS))
                 .answering(
                         "/api/v1/ownership",

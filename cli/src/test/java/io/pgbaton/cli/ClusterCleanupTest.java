@@ -26,7 +26,7 @@ class ClusterCleanupTest {
     }
 
     @Test
-    void itAsksAgainUntilNothingIsLeftAndSaysHowMuchWentBefore() {
+    void repeatsUntilCompleteAndPrintsTotal() {
         monitor.answering(CLEANUP, new HistoryCleanup.Done(20_000, false), new HistoryCleanup.Done(17, true));
 
         Run run = cleanup("-k", "7", "--node-id", "3");
@@ -38,7 +38,7 @@ class ClusterCleanupTest {
     }
 
     @Test
-    void aDryRunCounts() {
+    void dryRunOnlyCountsSamples() {
         monitor.answering(CLEANUP, new HistoryCleanup.Done(17, true));
 
         Run run = cleanup("--dry-run");
@@ -49,10 +49,10 @@ class ClusterCleanupTest {
     }
 
     @Test
-    void anImpossibleAgeIsRefused() {
+    void rejectsNegativeRetention() {
         Run run = cleanup("--keep-history", "-1");
 
-        assertThat(run.err()).isEqualTo("pgbaton: --keep-history -1 is out of range: 0 to 36500\n");
+        assertThat(run.err()).isEqualTo("pgbaton: --keep-history -1 is out of range: must be between 0 and 36500\n");
         assertThat(run.code()).isEqualTo(ExitCode.BAD_CONFIG);
     }
 }

@@ -39,7 +39,7 @@ class ClusterEventTest {
     }
 
     @Test
-    void eventsAreATableWithLocalTimes() {
+    void printsTableWithLocalTimes() {
         Run run = events();
 
         assertThat(run.out()).isEqualTo("""
@@ -52,9 +52,9 @@ class ClusterEventTest {
         assertThat(monitor.asked()).contains("GET /api/v1/events?cluster=orders&limit=20");
     }
 
-    /// An answer may come from another version, or from somebody else.
+    /// A response may come from another version or from an attacker.
     @Test
-    void whatOthersWroteIsNotObeyedByTheTerminal() {
+    void escapesTerminalControlCharacters() {
         monitor.answering(
                 "/api/v1/events",
                 List.of(
@@ -72,7 +72,7 @@ class ClusterEventTest {
     }
 
     @Test
-    void csvIsRepmgrsWithoutDetails() {
+    void csvMatchesRepmgrFormat() {
         assertThat(events("--csv").out()).isEqualTo("""
                 2,orders-2,failover_promote,t,2026-11-23 12:00:00
                 ,,failover_refused,f,2026-11-23 12:00:00
@@ -80,7 +80,7 @@ class ClusterEventTest {
     }
 
     @Test
-    void jsonReadsBackAndHasUtc() {
+    void jsonRoundTripsWithUtcTimes() {
         Run run = events("--json");
 
         assertThat(JsonCodec.read(run.out().getBytes(StandardCharsets.UTF_8), ClusterEvent[].class))
@@ -91,7 +91,7 @@ class ClusterEventTest {
     }
 
     @Test
-    void filtersGoToTheServiceAndRepmgrsNamesAreUnderstood() {
+    void sendsFiltersAndTranslatesRepmgrEventNames() {
         events("--event", "repmgrd_failover_promote", "--node-name", "orders-2", "--limit", "5");
         events("--all", "--node-id", "3", "--event", "something_new");
 
@@ -102,7 +102,7 @@ class ClusterEventTest {
     }
 
     @Test
-    void aNodeThatIsNamedIsThatOfItsClusterAndNotEachOfTheSameNumber() {
+    void nodeNameRestrictsQueryToItsCluster() {
         monitor.answering("/api/v1/clusters", List.of(Fleet.healthyOrders()));
 
         Run.of("cluster", "event", "--monitor-url", monitor.url(), "--node-name", "orders-2");
@@ -111,16 +111,16 @@ class ClusterEventTest {
     }
 
     @Test
-    void aNameThatNoNodeHasIsAnError() {
+    void rejectsUnknownNodeName() {
         Run run = events("--node-name", "orders-9");
 
         assertThat(run.err())
-                .isEqualTo("pgbaton: no node is named \"orders-9\": pgbaton cluster show lists the names\n");
+                .isEqualTo("pgbaton: no node is named \"orders-9\": run pgbaton cluster show to list the nodes\n");
         assertThat(run.code()).isEqualTo(ExitCode.BAD_CONFIG);
     }
 
     @Test
-    void aLimitOutOfRangeIsAnError() {
-        assertThat(events("--limit", "0").err()).isEqualTo("pgbaton: --limit 0 is out of range: 1 to 10000\n");
+    void rejectsLimitOutOfRange() {
+        assertThat(events("--limit", "0").err()).isEqualTo("pgbaton: --limit 0 is out of range: must be between 1 and 10000\n");
     }
 }

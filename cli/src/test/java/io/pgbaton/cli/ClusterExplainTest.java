@@ -19,8 +19,8 @@ import org.junit.jupiter.api.Test;
 class ClusterExplainTest {
 
     private static final List<Explanation.Weighed> CANDIDATES = List.of(
-            new Explanation.Weighed(new NodeId(2), "orders-2", Lsn.parse("0/5000060"), true, "it holds the most"),
-            new Explanation.Weighed(new NodeId(3), "orders-3", null, false, "it did not answer"));
+            new Explanation.Weighed(new NodeId(2), "orders-2", Lsn.parse("0/5000060"), true, "it has the most WAL"),
+            new Explanation.Weighed(new NodeId(3), "orders-3", null, false, "it did not respond"));
 
     private final RecordedService failover = new RecordedService();
 
@@ -51,11 +51,11 @@ class ClusterExplainTest {
                 Map.of("promoted", 311L, "detected", 12L),
                 List.of(new Explanation.Answer(
                         new NodeId(2), "orders-2", 61L, Map.of("receiver", 31L, "promise", 4L, "bus", 6L))),
-                "orders-2, 41 ms, 31 ms of them: ending its WAL receiver");
+                "orders-2, 41 ms, including 31 ms to stop its WAL receiver");
     }
 
     @Test
-    void theLastDecisionIsToldWithItsEvidenceAndItsCandidates() {
+    void explainsLastDecisionWithEvidenceAndCandidates() {
         failover.answering(
                 "/api/v1/clusters/orders/explanations",
                 List.of(explanation("the first", 0), explanation("orders-2 took over", 60)));
@@ -65,20 +65,20 @@ class ClusterExplainTest {
         assertThat(run.out())
                 .contains("failover: orders-2 took over")
                 .doesNotContain("the first")
-                .contains("PRIMARY_RELEASED: the primary's server is gone")
-                .contains("4096 bytes of what the old primary")
+                .contains("PRIMARY_RELEASED: " + Reason.PRIMARY_RELEASED.meaning())
+                .contains("4096 bytes of the WAL that the old primary")
                 .contains("detected after 12 ms, promoted after 311 ms")
                 .contains("orders-1 | crashed, fenced | 14 ms")
-                .contains("orders-3 | nothing         | never heard")
-                .contains("it did not answer")
-                .contains("waited for   orders-2, 41 ms, 31 ms of them: ending its WAL receiver")
+                .contains("orders-3 | nothing         | no report")
+                .contains("it did not respond")
+                .contains("waited for   orders-2, 41 ms, including 31 ms to stop its WAL receiver")
                 .contains("orders-2 | 61 ms | receiver 31, bus 6, promise 4");
         assertThat(run.code()).isEqualTo(ExitCode.SUCCESS);
         assertThat(run("cluster", "explain", "--json").out()).contains("orders-2 took over");
     }
 
     @Test
-    void anUnknownLossAndDurationArePrintedAsUnknown() {
+    void printsUnknownLossAndDuration() {
         Explanation.Decided decided = new Explanation.Decided(
                 Explanation.Kind.FAILOVER,
                 Reason.PRIMARY_SILENT,
@@ -93,14 +93,14 @@ class ClusterExplainTest {
     }
 
     @Test
-    void aClusterWithNothingToExplainSaysSo() {
+    void reportsNothingToExplain() {
         failover.answering("/api/v1/clusters/orders/explanations", List.of());
 
-        assertThat(run("cluster", "explain").out()).startsWith("nothing to explain: orders");
+        assertThat(run("cluster", "explain").out()).startsWith("Nothing to explain: orders");
     }
 
     @Test
-    void whatIfAsksAboutThePrimaryUnlessTold() {
+    void whatIfDefaultsToPrimary() {
         failover.answering(
                 "/api/v1/clusters/orders/view",
                 new ClusterView(
@@ -131,7 +131,7 @@ class ClusterExplainTest {
     }
 
     @Test
-    void whatStandsInTheWayIsAnIssue() {
+    void whatIfReportsBlockersAsIssues() {
         failover.answering(
                 "/api/v1/clusters/orders/view",
                 new ClusterView(
@@ -144,7 +144,7 @@ class ClusterExplainTest {
 
         Run run = run("cluster", "what-if");
 
-        assertThat(run.out()).contains("WARNING: in the way\n  - automatic failover is paused");
+        assertThat(run.out()).contains("WARNING: the following problems block recovery\n  - automatic failover is paused");
         assertThat(run.code()).isEqualTo(ExitCode.ISSUES_FOUND);
     }
 

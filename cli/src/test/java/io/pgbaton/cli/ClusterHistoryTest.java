@@ -35,12 +35,12 @@ class ClusterHistoryTest {
     }
 
     @Test
-    void eachStandbyHasALineWithItsWorstAndAChart() {
+    void printsPeakLagAndChartForEachStandby() {
         Run run = history(List.of(
                 sample(600, 2, 0, 0), sample(450, 2, 12_000_000, 4_777_216), sample(5, 2, 0, 0), sample(300, 3, 0, 0)));
 
         assertThat(run.out().lines().toList()).hasSize(4);
-        assertThat(run.out()).startsWith(" Standby  | Now     | Most    | At ").contains("The last 15min");
+        assertThat(run.out()).startsWith(" Standby  | Current | Peak    | Peak at ").contains("Last 15min");
         assertThat(run.out().lines().toList().get(2))
                 .startsWith(" orders-2 | 0 bytes | 16 MB ")
                 .contains("█");
@@ -52,21 +52,21 @@ class ClusterHistoryTest {
     }
 
     @Test
-    void whoIsPrimaryByNowIsSaidInPlaceOfItsLastLag() {
+    void showsPromotedStandbyAsPrimary() {
         Run run = history(List.of(sample(600, 1, 4096, 0)));
 
         assertThat(run.out().lines().toList().get(2)).startsWith(" orders-1 | primary | 4096 bytes ");
     }
 
     @Test
-    void whatAStandbyIsBehindNowIsNotTheWorstOfTheLastHour() {
+    void currentLagComesFromLiveStatus() {
         Run run = history(List.of(sample(3_600, 2, 500_000_000, 0)), "--last", "7d");
 
         assertThat(run.out().lines().toList().get(2)).startsWith(" orders-2 | 0 bytes | 477 MB ");
     }
 
     @Test
-    void oneStandbyAndALongerTimeAreAskedFor() {
+    void sendsNodeAndPeriodFilters() {
         history(List.of(), "--node-id", "2", "--last", "2h");
 
         Instant from = Instant.parse(
@@ -76,27 +76,27 @@ class ClusterHistoryTest {
     }
 
     @Test
-    void csvIsEverySampleAndNoSamplesAreSaid() {
+    void csvAndJsonListEverySample() {
         assertThat(history(List.of(sample(5, 2, 7, 8)), "--csv").out()).isEqualTo(now.minusSeconds(5) + ",2,1,7,8\n");
         assertThat(history(List.of(sample(5, 2, 7, 8)), "--json").out())
                 .contains(now.minusSeconds(5).toString());
     }
 
     @Test
-    void noSamplesAreSaid() {
-        assertThat(history(List.of()).out()).isEqualTo("no samples of orders in the last 15min\n");
+    void reportsEmptyHistory() {
+        assertThat(history(List.of()).out()).isEqualTo("No samples of orders in the last 15min\n");
     }
 
     @Test
-    void aLengthThatIsNoneIsNamed() {
+    void rejectsInvalidPeriod() {
         Run run = history(List.of(), "--last", "soon");
 
-        assertThat(run.err()).contains("--last soon: a number with s, min, h or d is expected");
+        assertThat(run.err()).contains("--last soon: expected a positive number followed by s, min, h or d");
         assertThat(run.code()).isEqualTo(ExitCode.BAD_CONFIG);
     }
 
     @Test
-    void aChartIsRelativeToItsLargestAndBlankWhereNothingIsKnown() {
+    void chartScalesToMaximumAndLeavesUnknownValuesBlank() {
         assertThat(Sparkline.of(0, 1, 50, 100, Sparkline.UNKNOWN)).isEqualTo("▁▂▅█ ");
     }
 }

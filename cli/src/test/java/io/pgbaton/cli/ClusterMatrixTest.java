@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// `cluster matrix` and `cluster crosscheck`, with each node's agent over real HTTP.
+/// Tests `cluster matrix` and `cluster crosscheck` against stub agents over HTTP.
 class ClusterMatrixTest {
 
     private static final String NOWHERE = "http://127.0.0.1:1";
@@ -44,7 +44,7 @@ class ClusterMatrixTest {
         return Run.of(words.toArray(String[]::new));
     }
 
-    /// Nodes 1, 2, … whose agents are at these addresses.
+    /// Stubs a view with nodes 1, 2, ... whose agents have these URLs.
     private void members(String... urls) {
         List<ClusterView.Member> members = IntStream.rangeClosed(1, urls.length)
                 .mapToObj(id -> new ClusterView.Member(
@@ -74,7 +74,7 @@ class ClusterMatrixTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"matrix", "crosscheck"})
-    void whereAllReachAllNothingIsWrong(String verb) {
+    void succeedsWhenAllNodesAreReachable(String verb) {
         members(first.url(), second.url());
         Reach.Target witness = new Reach.Target(new NodeId(2), null, Reach.Way.OPEN);
         first.answering(REACH, reach(1, well(1), witness));
@@ -92,10 +92,10 @@ class ClusterMatrixTest {
     }
 
     @Test
-    void aServerOutOfReachAndAnAgentThatIsDownAreNamedWithTheirReasons() {
+    void reportsUnreachableServerAndAgentWithReasons() {
         members(first.url(), second.url(), NOWHERE);
         Reach.Target third = new Reach.Target(
-                new NodeId(3), Reach.Way.OPEN, Reach.Way.blocked("http://10.0.0.3:8008: no answer in time"));
+                new NodeId(3), Reach.Way.OPEN, Reach.Way.blocked("http://10.0.0.3:8008: timed out"));
         first.answering(REACH, reach(1, well(1), withoutServer(2), third));
         second.answering(REACH, reach(2, well(1), well(2), well(3)));
 
@@ -109,17 +109,17 @@ class ClusterMatrixTest {
                  orders-3 | 3  | ? | ? | ?
 
                 WARNING: following issues were detected
-                  - orders-1 does not reach the server of orders-2: Connection to 10.0.0.2:5432 refused.
-                  - orders-1 does not reach the agent of orders-3: http://10.0.0.3:8008: no answer in time
-                  - orders-3 does not say what it reaches: no answer from the agent's service at http://127.0.0.1:1 \
-                (connection refused): start it, or say where it is with advertised_url
+                  - orders-1 cannot reach the server of orders-2: Connection to 10.0.0.2:5432 refused.
+                  - orders-1 cannot reach the agent of orders-3: http://10.0.0.3:8008: timed out
+                  - no connectivity results from orders-3: no response from the agent service at http://127.0.0.1:1 \
+                (connection refused): start it, or specify its address with advertised_url
                 """);
         assertThat(run.code()).isEqualTo(ExitCode.ISSUES_FOUND);
         assertThat(run("matrix", "--terse").out()).doesNotContain("WARNING");
     }
 
     @Test
-    void csvIsRepmgrsAndWhatIsUnknownIsAnIssueToo() {
+    void csvMatchesRepmgrFormatAndUnknownIsAnIssue() {
         members(first.url(), NOWHERE);
         first.answering(REACH, reach(1, well(1), well(2)));
 
@@ -130,7 +130,7 @@ class ClusterMatrixTest {
     }
 
     @Test
-    void jsonHasTheReasons() {
+    void jsonIncludesReasons() {
         members(first.url(), second.url());
         first.answering(REACH, reach(1, well(1), withoutServer(2)));
         second.answering(REACH, reach(2, well(1), well(2)));
@@ -145,9 +145,9 @@ class ClusterMatrixTest {
     }
 
     @Test
-    void crosscheckSeesANodeThroughAnotherWhereMatrixDoesNot() {
+    void crosscheckQueriesUnreachableAgentThroughAnother() {
         members(first.url(), NOWHERE);
-        // the recorded answer is the same for either question: the second one is for node 2
+        // Both requests use the same path. The second response is for node 2.
         first.answering(REACH, reach(1, well(1), well(2)), reach(2, well(1), withoutServer(2)));
 
         Run run = run("crosscheck", "--csv");
@@ -158,30 +158,30 @@ class ClusterMatrixTest {
     }
 
     @Test
-    void anAddressThatLeadsToAnotherNodesAgentTellsNothing() {
+    void ignoresResponseFromWrongNode() {
         members(first.url(), first.url());
         first.answering(REACH, reach(1, well(1), well(2)));
 
         Run run = run("matrix");
 
         assertThat(run.out())
-                .contains("the agent of orders-2 answered as node 1 of cluster orders: correct its advertised_url");
+                .contains("the agent of orders-2 responded as node 1 of cluster orders: correct its advertised_url");
         assertThat(run.code()).isEqualTo(ExitCode.ISSUES_FOUND);
     }
 
     @Test
-    void anAgentThatHasNotReadOfANodeSaysNothingOfIt() {
+    void reportsUnknownIfAgentViewLacksNode() {
         members(first.url(), second.url());
         first.answering(REACH, reach(1, well(1)));
         second.answering(REACH, reach(2, well(1), well(2)));
 
         assertThat(run("matrix").out())
                 .contains(" orders-1 | 1  | * | ?\n")
-                .contains("the agent of node 1 knows no node 2: it is behind with its view");
+                .contains("the agent of node 1 does not know node 2 because its view is out of date");
     }
 
     @Test
-    void withoutTheFailoverServiceTheMonitorSaysWhoTheNodesAre() {
+    void fallsBackToMonitorForMemberList() {
         NodeStatus one = new NodeStatus(
                 new NodeId(1),
                 Fleet.profile("orders", 1, first.url()),
@@ -206,7 +206,7 @@ class ClusterMatrixTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"matrix", "crosscheck"})
-    void whatCannotBeLookedAtIsAnError(String verb) {
+    void failsIfClusterCannotBeResolved(String verb) {
         Run nowhere = Run.of("cluster", verb, "orders", "--failover-url", NOWHERE, "--monitor-url", NOWHERE);
         assertThat(nowhere.code()).isEqualTo(ExitCode.CONNECTION);
 
@@ -219,7 +219,7 @@ class ClusterMatrixTest {
     }
 
     @Test
-    void aClusterWithoutNodesSaysWhatToDo() {
+    void explainsClusterWithoutNodes() {
         members();
 
         Run run = run("matrix");

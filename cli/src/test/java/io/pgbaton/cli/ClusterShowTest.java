@@ -32,7 +32,7 @@ class ClusterShowTest {
     }
 
     @Test
-    void aHealthyClusterIsATableOfItsNodes() {
+    void printsNodeTableForHealthyCluster() {
         monitor.answering("/api/v1/clusters/orders", Fleet.healthyOrders());
 
         Run run = show("orders");
@@ -49,7 +49,7 @@ class ClusterShowTest {
     }
 
     @Test
-    void issuesFollowTheTableAndEndItWith25() {
+    void listsIssuesAndExitsWith25() {
         monitor.answering("/api/v1/clusters/orders", Fleet.ordersWithALostStandby());
 
         Run run = show("orders", "--compact");
@@ -62,21 +62,21 @@ class ClusterShowTest {
                  orders  | 3  | orders-3 | standby | ? unreachable | ? orders-1 | default  | 100   | 2   | 7    | ?       | none
 
                 WARNING: following issues were detected
-                  - orders-3 has not been heard of for 12 s
+                  - orders-3 has sent no heartbeat for 12 s
                 """);
         assertThat(run.code()).isEqualTo(ExitCode.ISSUES_FOUND);
     }
 
     @Test
-    void whatIsUnsafeAboutTheServiceIsSaidBeside() {
+    void printsSecurityWarningsToStderr() {
         monitor.answering("/api/v1/clusters/orders", Fleet.healthyOrders())
-                .warning("Kafka at k1:9092 is reached in plain text")
+                .warning("Kafka at k1:9092 does not use TLS")
                 .warning("this service listens on 0.0.0.0 without TLS");
 
         Run run = show("orders");
 
         assertThat(run.err()).isEqualTo("""
-                warning: Kafka at k1:9092 is reached in plain text
+                warning: Kafka at k1:9092 does not use TLS
                 warning: this service listens on 0.0.0.0 without TLS
                 """);
         assertThat(run.code()).isEqualTo(ExitCode.SUCCESS);
@@ -94,7 +94,7 @@ class ClusterShowTest {
     }
 
     @Test
-    void theFleetIsEveryClusterAndNamesItInItsIssues() {
+    void showsAllClustersAndPrefixesIssues() {
         monitor.answering("/api/v1/clusters", List.of(Fleet.billing(), Fleet.healthyOrders()));
 
         Run run = show("--compact");
@@ -113,7 +113,7 @@ class ClusterShowTest {
     }
 
     @Test
-    void csvIsRepmgrsForOneCluster() {
+    void csvOfOneClusterMatchesRepmgrFormat() {
         monitor.answering("/api/v1/clusters/orders", Fleet.ordersWithALostStandby());
 
         Run run = show("orders", "--csv");
@@ -127,7 +127,7 @@ class ClusterShowTest {
     }
 
     @Test
-    void csvOfTheFleetBeginsWithTheCluster() {
+    void csvOfFleetStartsWithClusterName() {
         monitor.answering("/api/v1/clusters", List.of(Fleet.billing(), Fleet.healthyOrders()));
 
         assertThat(show("--csv").out()).isEqualTo("""
@@ -139,7 +139,7 @@ class ClusterShowTest {
     }
 
     @Test
-    void jsonIsTheRecordItselfAndReadsBack() {
+    void jsonRoundTrips() {
         monitor.answering("/api/v1/clusters/orders", Fleet.ordersWithALostStandby());
 
         Run run = show("orders", "--json");
@@ -161,7 +161,7 @@ class ClusterShowTest {
     }
 
     @Test
-    void theConfigurationFileSaysWhichClusterAndAllOverridesIt(@TempDir Path directory) throws Exception {
+    void defaultsToConfiguredClusterUnlessAllIsSet(@TempDir Path directory) throws Exception {
         Files.writeString(directory.resolve("agent.conf"), "node_id=2\ncluster='orders' # ours\n");
         monitor.answering("/api/v1/clusters/orders", Fleet.healthyOrders());
         monitor.answering("/api/v1/clusters", List.of());
@@ -174,7 +174,7 @@ class ClusterShowTest {
     }
 
     @Test
-    void aTerminalGetsColoursAndItsWidth() {
+    void colorsAndTruncatesOnTerminal() {
         monitor.answering("/api/v1/clusters/orders", Fleet.healthyOrders());
         Map<String, String> environment = Map.of("TERM", "xterm", "PGBATON_MONITOR_URL", monitor.url());
 
@@ -187,7 +187,7 @@ class ClusterShowTest {
     }
 
     @Test
-    void noColorTurnsColoursOff() {
+    void noColorDisablesColors() {
         monitor.answering("/api/v1/clusters/orders", Fleet.healthyOrders());
         Map<String, String> environment =
                 Map.of("TERM", "xterm", "NO_COLOR", "1", "PGBATON_MONITOR_URL", monitor.url());

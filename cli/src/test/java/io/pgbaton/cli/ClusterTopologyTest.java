@@ -52,7 +52,7 @@ class ClusterTopologyTest {
     }
 
     @Test
-    void standbysHangBelowTheNodeTheyStreamFrom() {
+    void nestsStandbysBelowTheirUpstream() {
         Run run = topology(with(Fleet.healthyOrders(), streaming(4, 2), streaming(5, 4)));
 
         assertThat(run.out()).isEqualTo("""
@@ -67,7 +67,7 @@ class ClusterTopologyTest {
     }
 
     @Test
-    void standbysInACircleStandBesideThePrimaryAndALostOneEndsItWith25() {
+    void showsReplicationCycleAsSeparateRootAndExitsWith25() {
         Run run = topology(with(Fleet.ordersWithALostStandby(), streaming(4, 5), streaming(5, 4)));
 
         assertThat(run.out()).isEqualTo("""
@@ -82,7 +82,7 @@ class ClusterTopologyTest {
     }
 
     @Test
-    void jsonIsTheSameTree() {
+    void jsonContainsSameTree() {
         Run run = topology(with(Fleet.healthyOrders(), streaming(4, 2)), "--json");
 
         assertThat(run.out())

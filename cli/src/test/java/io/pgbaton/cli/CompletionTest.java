@@ -26,21 +26,21 @@ class CompletionTest {
     }
 
     @Test
-    void zshTakesTheSameOnceItIsTold() {
+    void zshWrapsBashScript() {
         assertThat(Run.of("completion", "zsh").out())
                 .startsWith("autoload -U +X compinit && compinit\nautoload -U +X bashcompinit && bashcompinit\n")
                 .contains(Run.of("completion", "bash").out());
     }
 
     @Test
-    void fishGetsALineForEach() {
+    void fishCompletesObjectsVerbsAndOptions() {
         assertThat(Run.of("completion", "fish").out())
                 .contains("-n '__fish_use_subcommand' -a cluster -d ")
                 .contains("__fish_seen_subcommand_from node; and not __fish_seen_subcommand_from ")
-                .contains("-l replication-lag -d 'seconds behind the primary'");
+                .contains("-l replication-lag -d 'Check the replication lag, in seconds'");
     }
 
-    /// What a real bash offers for this line, the cursor at its end.
+    /// Returns the completions that bash offers with the cursor at the end of `line`.
     private static String completed(Path script, String line) throws IOException, InterruptedException {
         String ask = ". '" + script + "'; COMP_LINE='" + line + "'; COMP_POINT=${#COMP_LINE}; COMP_WORDS=(" + line
                 + "); COMP_CWORD=$((${#COMP_WORDS[@]} - 1)); f=$(complete -p pgbaton | sed 's/.*-F \\([^ ]*\\).*/\\1/');"

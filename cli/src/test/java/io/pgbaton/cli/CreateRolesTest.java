@@ -12,7 +12,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// `primary register --create-roles`: which SQL, as whom, and what is said when it cannot be.
+/// Tests the SQL, connection options and errors of `primary register --create-roles`.
 class CreateRolesTest {
 
     @TempDir
@@ -33,7 +33,7 @@ class CreateRolesTest {
     }
 
     @Test
-    void theDocsHaveTheSameGrants() throws IOException {
+    void grantsMatchDocumentation() throws IOException {
         String page = Files.readString(Path.of("..", "docs", "installing.md"));
         String block = page.substring(page.indexOf("CREATE ROLE pgbaton LOGIN REPLICATION"));
 
@@ -44,7 +44,7 @@ class CreateRolesTest {
     }
 
     @Test
-    void namesAreQuotedAndTheReplicationUserIsARoleOfItsOwn() throws IOException {
+    void quotesNamesAndCreatesSeparateReplicationRole() throws IOException {
         Run run = register(
                 "conninfo='host=db user=\"Agent\" password=secret'\nreplication_user = 'o''brien'",
                 "--create-roles",
@@ -57,7 +57,7 @@ class CreateRolesTest {
     }
 
     @Test
-    void aConninfoMayBeAUri() throws IOException {
+    void acceptsConninfoUri() throws IOException {
         Run run = register("conninfo='postgresql://agent:secret@db:5433/app'", "--create-roles", "--dry-run", "--json");
 
         assertThat(run.out())
@@ -66,18 +66,18 @@ class CreateRolesTest {
     }
 
     @Test
-    void withoutAUserItIsNotKnownWhichRole() throws IOException {
+    void rejectsConninfoWithoutUser() throws IOException {
         Run run = register("conninfo='host=db password=secret'", "--create-roles");
 
         assertThat(run.err())
-                .contains("conninfo names no user")
+                .contains("conninfo has no user")
                 .doesNotContain("secret")
                 .hasLineCount(1);
         assertThat(run.code()).isEqualTo(ExitCode.BAD_CONFIG);
     }
 
     @Test
-    void aServerThatIsNotThereEndsWith6() throws IOException {
+    void unreachableServerExitsWith6() throws IOException {
         Run run = register(
                 "conninfo='user=pgbaton dbname=postgres'",
                 "--create-roles",
@@ -85,18 +85,18 @@ class CreateRolesTest {
                 "host=127.0.0.1 port=1 user=postgres");
 
         assertThat(run.err())
-                .startsWith("pgbaton: the roles were not made: ")
+                .startsWith("pgbaton: failed to create the roles: ")
                 .contains("127.0.0.1", "sudo -u postgres", "--superuser-conninfo")
                 .hasLineCount(1);
         assertThat(run.code()).isEqualTo(ExitCode.CONNECTION);
     }
 
     @Test
-    void aSuperuserIsOfUseForThatAlone() throws IOException {
+    void superuserOptionRequiresCreateRoles() throws IOException {
         Run run = register("conninfo='user=pgbaton'", "-S", "postgres");
 
         assertThat(run.err())
-                .contains("--superuser and --superuser-conninfo go with --create-roles")
+                .contains("--superuser and --superuser-conninfo require --create-roles")
                 .hasLineCount(1);
     }
 }

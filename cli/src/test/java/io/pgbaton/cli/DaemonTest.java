@@ -12,7 +12,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// `daemon start` and `stop`, with commands that do nothing: a real agent is started in the tests of a whole cluster.
+/// Tests `daemon start` and `daemon stop` with stub commands. The cluster tests start a real agent.
 class DaemonTest {
 
     private static final String NOBODY = "127.0.0.1:1";
@@ -41,7 +41,7 @@ class DaemonTest {
     }
 
     @Test
-    void aDryRunSaysWhatWouldBeRun() throws IOException {
+    void dryRunPrintsCommand() throws IOException {
         Run run = daemon(NOBODY, "touch ''" + directory.resolve("ran") + "''", "", "start", "--dry-run");
 
         assertThat(run.out())
@@ -51,76 +51,76 @@ class DaemonTest {
     }
 
     @Test
-    void withoutSettingsItIsTheServiceManagersUnit() throws IOException {
+    void defaultsToSystemdUnit() throws IOException {
         assertThat(daemon(NOBODY, "", "", "start", "--dry-run").out())
                 .startsWith("would run: systemctl start pgbaton-agent\n");
     }
 
     @Test
-    void anAgentThatRunsIsNotStartedAgain() throws IOException {
+    void startFailsIfAgentIsRunning() throws IOException {
         Run run = daemon(listening(), "touch " + directory.resolve("ran"), "", "start");
 
         assertThat(run.err())
                 .isEqualTo(
-                        "pgbaton: the agent of node 2 on this host runs already: it answers at " + agent.url() + "\n");
+                        "pgbaton: the agent of node 2 on this host is already running at " + agent.url() + "\n");
         assertThat(run.code()).isEqualTo(ExitCode.AGENT_SERVICE);
         assertThat(directory.resolve("ran")).doesNotExist();
     }
 
     @Test
-    void anAgentThatIsNotThereIsNotStopped() throws IOException {
+    void stopFailsIfAgentIsNotRunning() throws IOException {
         Run run = daemon(NOBODY, "", "touch " + directory.resolve("ran"), "stop");
 
         assertThat(run.err())
-                .isEqualTo("pgbaton: the agent of node 2 on this host is not there: nobody answers at http://" + NOBODY
+                .isEqualTo("pgbaton: the agent of node 2 on this host is not running: no response from http://" + NOBODY
                         + "\n");
         assertThat(run.code()).isEqualTo(ExitCode.AGENT_SERVICE);
         assertThat(directory.resolve("ran")).doesNotExist();
     }
 
     @Test
-    void aPrimarysAgentIsStoppedByForceOnly() throws IOException {
+    void stopOnPrimaryRequiresForce() throws IOException {
         agent.answering("/liveness", Map.of()).answering("/primary", Map.of());
 
         Run refused = daemon(listening(), "", "true", "stop", "--dry-run");
         Run forced = daemon(listening(), "", "true", "stop", "--dry-run", "--force");
 
         assertThat(refused.err())
-                .contains("has the primary", "pgbaton standby switchover", "--force")
+                .contains("manages the primary", "pgbaton standby switchover", "--force")
                 .hasLineCount(1);
         assertThat(refused.code()).isEqualTo(ExitCode.BAD_CONFIG);
         assertThat(forced.code()).isEqualTo(ExitCode.SUCCESS);
     }
 
     @Test
-    void aCommandThatFailsIsQuotedWithItsLastLine() throws IOException {
+    void reportsLastOutputLineOfFailedCommand() throws IOException {
         Run run = daemon(NOBODY, "echo no; echo Unit not found. >&2; exit 5", "", "start");
 
         assertThat(run.err())
-                .isEqualTo("pgbaton: \"echo no; echo Unit not found. >&2; exit 5\" ended with 5: Unit not found.\n");
+                .isEqualTo("pgbaton: \"echo no; echo Unit not found. >&2; exit 5\" exited with status 5: Unit not found.\n");
         assertThat(run.code()).isEqualTo(ExitCode.AGENT_SERVICE);
     }
 
     @Test
-    void anAgentThatNeverAnswersIsWaitedForNoLongerThanAsked() throws IOException {
+    void startTimesOutIfAgentNeverResponds() throws IOException {
         Run run = daemon(NOBODY, "true", "", "start", "--wait", "1");
 
         assertThat(run.err())
-                .contains("does not answer at http://" + NOBODY + " after 1 s")
+                .contains("did not respond at http://" + NOBODY + " within 1 s")
                 .hasLineCount(1);
         assertThat(run.code()).isEqualTo(ExitCode.AGENT_SERVICE);
         assertThat(daemon(NOBODY, "true", "", "start", "--no-wait").code()).isEqualTo(ExitCode.SUCCESS);
     }
 
     @Test
-    void withoutAConfigurationFileItIsNotKnownWhose() {
+    void requiresConfigurationFile() {
         assertThat(Run.of("daemon", "stop").err())
-                .contains("run this on the node's host")
+                .contains("run this command on the node's host")
                 .hasLineCount(1);
     }
 
     @Test
-    void jsonHasTheSame() throws IOException {
+    void printsResultAsJson() throws IOException {
         assertThat(daemon(NOBODY, "true", "", "start", "--dry-run", "--json").out())
                 .contains("\"agent\" : \"stopped\"", "\"command\" : \"true\"", "\"dryRun\" : true");
     }

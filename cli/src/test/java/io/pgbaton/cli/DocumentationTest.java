@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// `docs/cli.md` is written by hand; this holds it to what the command line has.
+/// Checks that the CLI reference covers every command, option and exit code.
 class DocumentationTest {
 
     private static final Pattern CODE = Pattern.compile("(?m)^\\| (\\d+) \\|");
@@ -26,7 +26,7 @@ class DocumentationTest {
     DocumentationTest() throws IOException {}
 
     @Test
-    void itsExitCodesAreOurs() {
+    void documentsEveryExitCode() {
         List<Integer> documented = CODE.matcher(page)
                 .results()
                 .map(found -> Integer.valueOf(found.group(1)))
@@ -51,7 +51,7 @@ class DocumentationTest {
 
     @ParameterizedTest
     @MethodSource("everyCommand")
-    void itNamesEveryOptionOfEveryCommand(String command) {
+    void documentsEveryOptionOfEveryCommand(String command) {
         String help = Run.of((command + " --help").split(" ")).out();
 
         assertThat(Stream.concat(
@@ -59,7 +59,7 @@ class DocumentationTest {
                                 OPTION.matcher(help).results().map(MatchResult::group))
                         .distinct()
                         .filter(word -> !page.contains(word)))
-                .as("what docs/cli.md does not name")
+                .as("commands and options missing from the CLI reference")
                 .isEmpty();
     }
 }

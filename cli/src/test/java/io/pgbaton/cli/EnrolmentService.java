@@ -14,7 +14,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.Map;
 
-/// The routes of the failover service by which nodes enrol, over real TLS.
+/// Serves the failover service's enrollment endpoints over TLS.
 record EnrolmentService(HttpsServer server, CredentialsIssuer issuer) implements AutoCloseable {
 
     static EnrolmentService start(CredentialsFolder own, CredentialsIssuer issuer, int port) throws IOException {
@@ -37,7 +37,7 @@ record EnrolmentService(HttpsServer server, CredentialsIssuer issuer) implements
         if (JsonCodec.read(http.getRequestBody().readAllBytes(), type) instanceof JsonCodec.Known<T>(T record)) {
             return record;
         }
-        throw new IOException("no " + type.getSimpleName());
+        throw new IOException("invalid " + type.getSimpleName());
     }
 
     private void answer(HttpExchange http, CredentialsIssuer.Answer answer) throws IOException {

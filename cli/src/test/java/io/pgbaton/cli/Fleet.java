@@ -19,7 +19,8 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Clusters for tests: `orders` with a primary and two standbys, the last of them lost or well.
+/// Test data. The cluster `orders` has a primary and two standbys, the last of which is either healthy or
+/// unreachable.
 final class Fleet {
 
     static final Instant NOON = Instant.parse("2026-11-23T11:00:00.123456Z");
@@ -34,7 +35,7 @@ final class Fleet {
     static ClusterStatus ordersWithALostStandby() {
         return orders(
                 ClusterStatus.Health.DEGRADED,
-                List.of("orders-3 has not been heard of for 12 s"),
+                List.of("orders-3 has sent no heartbeat for 12 s"),
                 standby(3, "? unreachable", null, null));
     }
 

@@ -29,22 +29,22 @@ class FleetShowTest {
     }
 
     @Test
-    void everyClusterIsALineAndTheSickestIsFirst() {
+    void listsLeastHealthyClusterFirst() {
         Run run = show();
 
         assertThat(run.out()).isEqualTo("""
-                 Cluster | Health | Primary   | Standbys | Term | Worst lag | Issue
-                ---------+--------+-----------+----------+------+-----------+------------------------------
-                 billing | down   | billing-1 | 0 of 0   | 1    | ?         | there is no writable primary
-                 orders  | ok     | orders-1  | 2 of 2   | 7    | 16 MB     |
+                 Cluster | Health | Primary   | Standbys | Term | Max lag | Issue
+                ---------+--------+-----------+----------+------+---------+------------------------------
+                 billing | down   | billing-1 | 0 of 0   | 1    | ?       | there is no writable primary
+                 orders  | ok     | orders-1  | 2 of 2   | 7    | 16 MB   |
 
-                2 clusters, 1 ok, 1 not
+                2 clusters, 1 healthy, 1 unhealthy
                 """);
         assertThat(run.code()).isEqualTo(ExitCode.ISSUES_FOUND);
     }
 
     @Test
-    void namesSicknessOrderAndNumberChooseTheLines() {
+    void filtersSortsAndLimitsClusters() {
         assertThat(show("--sick", "--csv").out()).isEqualTo("billing,down,1,0,0,1,-1\n");
         assertThat(show("--name", "or*s", "--csv").out()).isEqualTo("orders,ok,1,2,2,7,16777216\n");
         assertThat(show("--sort", "LAG", "--limit", "1", "--csv").out()).startsWith("orders,");
@@ -53,25 +53,25 @@ class FleetShowTest {
     }
 
     @Test
-    void aFleetWithoutClustersIsWell() {
+    void emptyFleetIsHealthy() {
         monitor.answering("/api/v1/clusters", List.of());
 
         Run run = asked();
 
-        assertThat(run.out()).endsWith("0 clusters, 0 ok, 0 not\n");
+        assertThat(run.out()).endsWith("0 clusters, 0 healthy, 0 unhealthy\n");
         assertThat(run.code()).isEqualTo(ExitCode.SUCCESS);
     }
 
     @Test
-    void aLimitThatLeavesNothingIsNamed() {
+    void rejectsZeroLimit() {
         Run run = show("--limit", "0");
 
-        assertThat(run.err()).contains("--limit 0 is out of range: it is 1 or more");
+        assertThat(run.err()).contains("--limit 0 is out of range: must be at least 1");
         assertThat(run.code()).isEqualTo(ExitCode.BAD_CONFIG);
     }
 
     @Test
-    void anUnknownOrderIsNamedWithThoseThereAre() {
+    void rejectsUnknownSortKey() {
         Run run = show("--sort", "size");
 
         assertThat(run.err()).contains("size").contains("HEALTH");

@@ -15,37 +15,37 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/// What `--json` prints, by command: each kind is a file in `docs/json`.
+/// The kinds of `--json` output and the commands that print them. Each has a schema in `docs/json`.
 enum JsonKind {
-    AUDIT_SHOW(listOf(named("audit.AuditShowCommand$Shown")), "who asked for what, the newest first", "audit show"),
-    AUDIT_VERIFY(one(named("audit.AuditVerifyCommand$Verified")), "whether the audit is whole", "audit verify"),
-    CLUSTER_SHOW(one(ClusterStatus.class), "a cluster and its nodes", "cluster show"),
-    FLEET_SHOW(listOf(ClusterStatus.class), "clusters and their nodes", "fleet show", "cluster show"),
-    CLUSTER_TOPOLOGY(one(Topology.class), "who streams from whom", "cluster topology"),
-    CLUSTER_EVENT(listOf(ClusterEvent.class), "what happened, the newest first", "cluster event"),
-    CLUSTER_EXPLAIN(listOf(Explanation.class), "why decisions came out as they did", "cluster explain"),
-    CLUSTER_HISTORY(listOf(HistorySample.class), "lag over time", "cluster history"),
-    CLUSTER_WHAT_IF(one(WhatIf.class), "what would happen if a node died", "cluster what-if"),
+    AUDIT_SHOW(listOf(named("security.AuditShowCommand$ParsedEntry")), "Audit log entries, newest first", "audit show"),
+    AUDIT_VERIFY(one(named("security.AuditVerifyCommand$Verified")), "Result of verifying the audit log", "audit verify"),
+    CLUSTER_SHOW(one(ClusterStatus.class), "Status of a cluster and its nodes", "cluster show"),
+    FLEET_SHOW(listOf(ClusterStatus.class), "Status of several clusters and their nodes", "fleet show", "cluster show"),
+    CLUSTER_TOPOLOGY(one(Topology.class), "Replication topology", "cluster topology"),
+    CLUSTER_EVENT(listOf(ClusterEvent.class), "Events, newest first", "cluster event"),
+    CLUSTER_EXPLAIN(listOf(Explanation.class), "Explanations of recent decisions", "cluster explain"),
+    CLUSTER_HISTORY(listOf(HistorySample.class), "Replication lag samples", "cluster history"),
+    CLUSTER_WHAT_IF(one(WhatIf.class), "Predicted outcome of a node failure", "cluster what-if"),
     CLUSTER_MATRIX(
-            listOf(named("reach.Cell")), "whether nodes reach each other", "cluster matrix", "cluster crosscheck"),
-    CLUSTER_CLEANUP(one(named("cluster.ClusterCleanupCommand$Cleaned")), "what was deleted", "cluster cleanup"),
-    NODE_STATUS(one(NodeStatus.class), "a node", "node status"),
-    NODE_CHECK_ONE(one(named("node.NodeCheckCommand$Line")), "one check of a node", "node check"),
-    NODE_CHECK(listOf(named("node.NodeCheckCommand$Line")), "every check of a node", "node check"),
-    SERVICE_STATUS(listOf(ClusterView.class), "the view that is in force", "service status", "daemon status"),
-    DAEMON(one(named("daemon.DaemonOptions$Ended")), "what came of it", "daemon start", "daemon stop"),
-    ADOPT_UNDO(one(named("adopt.Undoing$Undone")), "what was removed", "adopt --undo"),
-    ADOPT_FINISH(one(named("adopt.Finishing$Finished")), "who is a member now", "adopt --finish"),
-    ADOPT(one(named("adopt.Preparing$Prepared")), "what was found, and the agent.conf", "adopt"),
-    CREATE_ROLES(one(named("roles.RoleOptions$Created")), "the roles, and the SQL", "primary register --create-roles"),
+            listOf(named("cluster.ConnectivityResult")), "Connectivity between nodes", "cluster matrix", "cluster crosscheck"),
+    CLUSTER_CLEANUP(one(named("cluster.ClusterCleanupCommand$Cleaned")), "Number of deleted samples", "cluster cleanup"),
+    NODE_STATUS(one(NodeStatus.class), "Status of a node", "node status"),
+    NODE_CHECK_ONE(one(named("node.NodeCheckCommand$Line")), "Result of a single node check", "node check"),
+    NODE_CHECK(listOf(named("node.NodeCheckCommand$Line")), "Results of all node checks", "node check"),
+    SERVICE_STATUS(listOf(ClusterView.class), "Current cluster views", "service status", "daemon status"),
+    DAEMON(one(named("daemon.DaemonOptions$Result")), "Result of starting or stopping the agent", "daemon start", "daemon stop"),
+    ADOPT_UNDO(one(named("adopt.UndoAdoption$Undone")), "Result of reverting a migration", "adopt --undo"),
+    ADOPT_FINISH(one(named("adopt.FinishAdoption$Finished")), "Members of the migrated cluster", "adopt --finish"),
+    ADOPT(one(named("adopt.PrepareAdoption$Prepared")), "Migration checks and the generated agent.conf", "adopt"),
+    CREATE_ROLES(one(named("member.RoleOptions$Created")), "Created roles and their SQL", "primary register --create-roles"),
     SECURITY_STATUS(
-            one(named("security.SecurityStatusCommand$Standing")), "who has which certificates", "security status"),
-    SECURITY_KAFKA(one(named("security.SecurityKafkaCommand$Told")), "what Kafka has to be told", "security kafka"),
-    SECURITY_JOIN(one(named("security.SecurityJoinCommand$Handed")), "a join token", "security join"),
-    TOKEN_CREATE(one(named("token.TokenCreateCommand$Created")), "a login token", "token create"),
+            one(named("security.SecurityStatusCommand$SecurityStatus")), "Certificates, tokens and key rotations", "security status"),
+    SECURITY_KAFKA(one(named("security.SecurityKafkaCommand$KafkaSetup")), "Required Kafka settings and ACLs", "security kafka"),
+    SECURITY_JOIN(one(named("security.SecurityJoinCommand$CreatedJoinToken")), "Join token", "security join"),
+    TOKEN_CREATE(one(named("security.TokenCreateCommand$Created")), "Access token", "token create"),
     SECURITY_CHANGE(
-            one(named("security.Changes$Changed")),
-            "what was done with certificates and keys, and what is next",
+            one(named("security.ChangeReport$Result")),
+            "Changes to certificates and keys, and the next steps",
             "security init",
             "security issue",
             "security renew",
@@ -53,10 +53,10 @@ enum JsonKind {
             "security revoke",
             "token revoke",
             "node enrol"),
-    NOTIFY_LOG(listOf(NotifierClient.LoggedMessage.class), "who was told what, the newest first", "notify log"),
+    NOTIFY_LOG(listOf(NotifierClient.LoggedMessage.class), "Delivery log entries, newest first", "notify log"),
     REQUEST(
             one(RequestStatus.class),
-            "what was asked for, and what came of it",
+            "Status of an operator request",
             "primary register",
             "primary unregister",
             "standby clone",
@@ -91,7 +91,7 @@ enum JsonKind {
 
     private record Printed(Class<?> type, boolean list) {}
 
-    /// The record, or what the list is of.
+    /// Returns the record type, or the element type of a list.
     Class<?> type() {
         return type;
     }
@@ -112,7 +112,7 @@ enum JsonKind {
         return name().toLowerCase(Locale.ROOT).replace('_', '-') + ".json";
     }
 
-    /// What `words` print: some commands print one of what they print a list of otherwise.
+    /// Returns the kind that a command line prints. Some commands print either one record or a list.
     static Optional<JsonKind> of(List<String> words, boolean list) {
         return Arrays.stream(values())
                 .filter(kind -> kind.list == list)
@@ -129,7 +129,7 @@ enum JsonKind {
         return new Printed(type, true);
     }
 
-    /// A record that nobody but its command needs.
+    /// Loads a record that is not public.
     private static Class<?> named(String name) {
         try {
             return Class.forName("io.pgbaton.cli." + name);

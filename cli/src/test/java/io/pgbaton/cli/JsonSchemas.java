@@ -33,7 +33,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/// The schemas in `docs/json`: printed from the records that are written as JSON, and held against what is written.
+/// Generates the schemas in `docs/json` from the output records, and validates command output against them.
 final class JsonSchemas {
 
     static final Path FOLDER = Path.of("..", "docs", "json");
@@ -44,7 +44,7 @@ final class JsonSchemas {
 
     private JsonSchemas() {}
 
-    /// The text of the file.
+    /// Returns the content of the schema file.
     static String of(JsonKind kind) {
         ObjectNode schema = kind.isList()
                 ? GENERATOR.generateSchema(List.class, kind.type())
@@ -56,11 +56,11 @@ final class JsonSchemas {
         return pretty(titled);
     }
 
-    /// Fails when `output` of the command `words` is not as its schema says, or has what the schema does not name.
+    /// Fails if `output` violates the command's schema or has a property that the schema does not declare.
     static void check(List<String> words, String output) {
         JsonNode json = read(output);
         JsonKind kind = JsonKind.of(words, json.isArray())
-                .orElseThrow(() -> new AssertionError(String.join(" ", words) + " is in no schema: " + output));
+                .orElseThrow(() -> new AssertionError(String.join(" ", words) + " has no schema: " + output));
         assertThat(STRICT.computeIfAbsent(kind, JsonSchemas::strict).validate(json))
                 .as(String.join(" ", words) + " against " + kind.fileName() + ": " + output)
                 .isEmpty();
@@ -77,7 +77,7 @@ final class JsonSchemas {
         }
     }
 
-    /// A consumer lives with fields that it does not know; a schema that does not know them is out of date.
+    /// Published schemas allow unknown properties. Tests forbid them, to detect an outdated schema.
     private static void close(JsonNode node) {
         if (node instanceof ObjectNode object && object.has("properties") && !object.has("additionalProperties")) {
             object.put("unevaluatedProperties", false);
@@ -98,9 +98,9 @@ final class JsonSchemas {
         return new SchemaGenerator(builder.build());
     }
 
-    /// As [JsonCodec] writes: no nulls, and where a record says so nothing that is empty.
+    /// Mirrors [JsonCodec], which omits nulls, and omits empty values if the record is annotated accordingly.
     private static boolean isAlwaysWritten(FieldScope field) {
-        // by its text: the annotation itself is no dependency of the command line
+        // Match the annotation by name, because the CLI does not depend on its library.
         boolean emptyIsLeftOut = Arrays.stream(
                         field.getRawMember().getDeclaringClass().getAnnotations())
                 .anyMatch(annotation -> annotation.toString().contains("NON_EMPTY"));
@@ -113,7 +113,7 @@ final class JsonSchemas {
                 && !(emptyIsLeftOut && mayBeEmpty);
     }
 
-    /// `NodeId` is a number, `Lsn` a string.
+    /// Describes a `@JsonValue` type by its value: `NodeId` as a number, and `Lsn` as a string.
     private static @Nullable CustomDefinition asItsValue(ResolvedType type, SchemaGenerationContext context) {
         AnnotatedMember value = MAPPER.getSerializationConfig()
                 .introspect(MAPPER.constructType(type.getErasedType()))

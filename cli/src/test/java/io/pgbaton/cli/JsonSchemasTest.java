@@ -16,8 +16,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import picocli.CommandLine;
 
-/// The schemas in `docs/json` are those of the code. `-Dpgbaton.docs.write=true` writes them anew. What commands print
-/// is held against them wherever a test runs one: see [Run].
+/// Checks that the schemas in `docs/json` match the code. `-Dpgbaton.docs.write=true` regenerates them. [Run]
+/// validates the output of every command that a test runs against these schemas.
 class JsonSchemasTest {
 
     private static final String BEGIN = "<!-- kinds -->\n";
@@ -25,21 +25,21 @@ class JsonSchemasTest {
 
     @ParameterizedTest
     @EnumSource
-    void theSchemaIsThatOfTheRecords(JsonKind kind) throws IOException {
+    void schemaMatchesRecord(JsonKind kind) throws IOException {
         Path file = JsonSchemas.FOLDER.resolve(kind.fileName());
         String schema = JsonSchemas.of(kind);
         if (Boolean.getBoolean("pgbaton.docs.write")) {
             Files.createDirectories(file.getParent());
             Files.writeString(file, schema);
         }
-        assertThat(file).as("-Dpgbaton.docs.write=true writes it anew").hasContent(schema.stripTrailing());
+        assertThat(file).as("run with -Dpgbaton.docs.write=true to regenerate it").hasContent(schema.stripTrailing());
     }
 
     @Test
-    void theIndexNamesEachWithItsCommands() throws IOException {
+    void indexListsEverySchema() throws IOException {
         Path index = JsonSchemas.FOLDER.resolve("README.md");
         String page = Files.readString(index);
-        String table = "| File | What it is | Commands |\n| --- | --- | --- |\n"
+        String table = "| File | Content | Commands |\n| --- | --- | --- |\n"
                 + Arrays.stream(JsonKind.values())
                         .map(kind -> "| [%s](%s) | %s | %s |\n"
                                 .formatted(
@@ -58,9 +58,9 @@ class JsonSchemasTest {
         assertThat(Files.readString(index)).isEqualTo(whole);
     }
 
-    /// Or the comparison would say nothing.
+    /// Guards against a validation that accepts everything.
     @Test
-    void whatIsNotInASchemaIsFound() {
+    void validationDetectsSchemaViolations() {
         List<String> words = List.of("cluster", "cleanup", "--json");
         JsonSchemas.check(words, "{\"samples\":1,\"dryRun\":false}");
 
@@ -89,7 +89,7 @@ class JsonSchemasTest {
         List<String> words = List.of(command.split(" "));
 
         assertThat(Stream.of(true, false).flatMap(list -> JsonKind.of(words, list).stream()))
-                .as("a kind whose commands have " + command)
+                .as("a schema for " + command)
                 .isNotEmpty();
     }
 }

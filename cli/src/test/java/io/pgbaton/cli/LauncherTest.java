@@ -19,7 +19,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The launchers of the distribution, run by the real shell, with a Java that only says how it was started.
+/// Runs the distribution's launcher scripts with a stub `java` that prints its arguments.
 class LauncherTest {
 
     private static final Path SOURCES = Path.of("..", "distribution", "src");
@@ -49,7 +49,7 @@ class LauncherTest {
     }
 
     @Test
-    void theProgramReplacesTheShellAndGetsItsArguments() throws Exception {
+    void execsJavaWithArguments() throws Exception {
         Ended ended = run(Map.of("JAVA_HOME", java("25.0.1")), "pgbaton", "cluster", "show", "a b");
 
         assertThat(ended.out().lines()).startsWith("pid " + ended.pid()).endsWith("cluster", "show", "a b");
@@ -57,7 +57,7 @@ class LauncherTest {
     }
 
     @Test
-    void theClassPathIsInAlphabeticalOrderAndTheHeapIsSmall() throws Exception {
+    void sortsClassPathAndLimitsHeap() throws Exception {
         Ended ended = run(Map.of("JAVA_HOME", java("25")), "pgbaton");
 
         assertThat(ended.out().lines())
@@ -65,7 +65,7 @@ class LauncherTest {
     }
 
     @Test
-    void wordsThatAreNotAsciiAreReadAlsoWithoutALanguage() throws Exception {
+    void defaultsToUtf8Locale() throws Exception {
         String java = java("25");
         executable(Path.of(java, "bin/java"), "#!/bin/sh\necho \"$LC_ALL\"\n");
 
@@ -77,7 +77,7 @@ class LauncherTest {
     }
 
     @Test
-    void anAgentFindsItsInstallationWhereverTheShellLooksForDirectories() throws Exception {
+    void findsInstallationRegardlessOfCdpath() throws Exception {
         Path elsewhere = directory.resolve("elsewhere");
         Files.createDirectories(elsewhere.resolve("bin"));
         Path here = executable(directory.resolve("here"), "#!/bin/sh\ncd '" + home + "' && bin/pgbaton-agent --help\n");
@@ -89,13 +89,13 @@ class LauncherTest {
     }
 
     @Test
-    void rootTrainsTheAgentAsNobodyWhateverItsGroupIsCalled() throws Exception {
+    void rootTrainsAgentAsUnprivilegedUserWithNumericGroup() throws Exception {
         Path tools = Files.createDirectories(directory.resolve("tools"));
         Path said = directory.resolve("said");
         executable(tools.resolve("id"), "#!/bin/sh\n[ \"$1\" = -u ] && echo 0 || echo 4242\n");
         executable(tools.resolve("chown"), "#!/bin/sh\n");
         executable(tools.resolve("setpriv"), "#!/bin/sh\necho \"$1 $2\" >'" + said + "'\n");
-        // the training lasts until the agent has been started
+        // Keep the training running until the agent has been started.
         executable(
                 tools.resolve("sleep"),
                 "#!/bin/sh\nPATH=${PATH#*:}\nuntil [ -s '" + said + "' ]; do sleep 0.01; done\n");
@@ -109,13 +109,13 @@ class LauncherTest {
     }
 
     @Test
-    void theAgentIsTrainedUntilItsStartIsOverHoweverLongThatTakes() throws Exception {
+    void trainingWaitsUntilAgentStartupCompletes() throws Exception {
         Path tools = Files.createDirectories(directory.resolve("tools"));
         Path slept = Files.createFile(directory.resolve("slept"));
         executable(tools.resolve("id"), "#!/bin/sh\necho 1000\n");
         executable(tools.resolve("sleep"), "#!/bin/sh\nPATH=${PATH#*:}\necho >>'" + slept + "'\nsleep 0.02\n");
         String slow = java("25");
-        // an agent that needs fifty pauses of its trainer, and leaves a cache only after them
+        // This agent needs 50 polling intervals to start, and writes its cache only then.
         executable(Path.of(slow, "bin", "java"), """
                 #!/bin/sh
                 [ -n "$PGBATON_AOT_OUTPUT" ] || exit 1
@@ -133,7 +133,7 @@ class LauncherTest {
     }
 
     @Test
-    void onlyTheProgramsThatAreNamedAreTrained() throws Exception {
+    void trainsOnlyNamedPrograms() throws Exception {
         Path tools = Files.createDirectories(directory.resolve("tools"));
         executable(tools.resolve("sleep"), "#!/bin/sh\n");
         String java = java("25");
@@ -142,13 +142,13 @@ class LauncherTest {
 
         Ended trained = run(environment, "pgbaton-aot", "failover");
 
-        assertThat(trained.out().lines()).singleElement().asString().contains("lib/failover/failover.aot made");
+        assertThat(trained.out().lines()).singleElement().asString().contains("created lib/failover/failover.aot");
         assertThat(trained.err()).isEmpty();
-        assertThat(run(environment, "pgbaton-aot", "server").err()).contains("there is no program server");
+        assertThat(run(environment, "pgbaton-aot", "server").err()).contains("unknown program server");
     }
 
     @Test
-    void anAgentHasItsMemoryBounds() throws Exception {
+    void limitsAgentMemory() throws Exception {
         Ended ended = run(Map.of("JAVA_HOME", java("25")), "pgbaton-agent", "-f", "x.conf");
 
         assertThat(ended.out().lines())
@@ -158,7 +158,7 @@ class LauncherTest {
     }
 
     @Test
-    void optionsOfTheOperatorComeAfterOursAndMayNameAnotherCollector() throws Exception {
+    void userOptionsOverrideDefaultsAndCollector() throws Exception {
         Ended ended = run(
                 Map.of("JAVA_HOME", java("25"), "PGBATON_JAVA_OPTS", "-Xmx1g -XX:+UseG1GC"), "pgbaton", "--version");
 
@@ -166,7 +166,7 @@ class LauncherTest {
     }
 
     @Test
-    void aLargeHeapGetsNoFreeShareOfOursBesideTheOperators() throws Exception {
+    void omitsMinHeapFreeRatioIfUserSetsMaximum() throws Exception {
         String java = java("25");
 
         Ended usual = run(Map.of("JAVA_HOME", java, "PGBATON_JAVA_OPTS", "-Xmx1g"), "pgbaton");
@@ -177,7 +177,7 @@ class LauncherTest {
     }
 
     @Test
-    void aCacheBesideTheJarsIsUsed() throws Exception {
+    void usesAotCacheIfPresent() throws Exception {
         Path cache = Files.createFile(home.resolve("lib/cli/cli.aot"));
 
         Ended ended = run(Map.of("JAVA_HOME", java("25")), "pgbaton");
@@ -186,7 +186,7 @@ class LauncherTest {
     }
 
     @Test
-    void anOlderJavaIsPassedOverForTheOneOnThePath() throws Exception {
+    void prefersJavaOnPathOverOutdatedJavaHome() throws Exception {
         String onPath = java("26-ea");
 
         Ended ended =
@@ -196,7 +196,7 @@ class LauncherTest {
     }
 
     @Test
-    void aServiceReadsTheFileItIsGiven() throws Exception {
+    void passesConfigurationFileToService() throws Exception {
         Path file = Files.createFile(directory.resolve("my failover.properties"));
 
         Ended ended = run(Map.of("JAVA_HOME", java("25")), "pgbaton-failover", "-f", file.toString());
@@ -210,7 +210,7 @@ class LauncherTest {
     }
 
     @Test
-    void aFileWhoseFirstSettingWouldNotCountIsRefused() throws Exception {
+    void rejectsConfigurationWithByteOrderMark() throws Exception {
         Path file = Files.writeString(home.resolve("marked.properties"), "\uFEFFpgbaton.bus=10.0.0.1:9092\n");
         assertThat(run(Map.of("JAVA_HOME", java("25")), "pgbaton-failover", "-f", file.toString())
                         .err())
@@ -218,7 +218,7 @@ class LauncherTest {
     }
 
     @Test
-    void aMissingFileAWrongOptionAndAMissingPartAreOneLineEach() throws Exception {
+    void reportsUsageAndInstallationErrorsOnOneLine() throws Exception {
         Map<String, String> environment = Map.of("JAVA_HOME", java("25"));
 
         assertThat(run(environment, "pgbaton-failover", "-f", "/nonexistent").err())
@@ -238,7 +238,7 @@ class LauncherTest {
     }
 
     @Test
-    void theRecordedAnswerOfTheTrainingRunIsARecordOfThisVersion() throws Exception {
+    void trainingResponseMatchesCurrentFormat() throws Exception {
         byte[] recorded = Files.readAllBytes(SOURCES.resolve("training/api/v1/clusters/training"));
 
         assertThat(JsonCodec.read(recorded, ClusterStatus.class))
@@ -252,7 +252,7 @@ class LauncherTest {
     }
 
     @Test
-    void theBuiltCommandLineRunsFromWhereverItIsLinked() throws Exception {
+    void builtCliRunsThroughSymbolicLink() throws Exception {
         List<Path> built = built();
         assumeTrue(!built.isEmpty(), "the distribution is not built");
         Path link = Files.createSymbolicLink(directory.resolve("linked"), built.getFirst());
@@ -277,7 +277,7 @@ class LauncherTest {
         }
     }
 
-    /// A Java home of this version, whose `java` prints what it is and its arguments, a line each.
+    /// Creates a Java home of this version whose `java` prints its pid, path and arguments, one per line.
     private String java(String version) throws IOException {
         Path java = directory.resolve("jdk-" + version);
         Files.createDirectories(java.resolve("bin"));

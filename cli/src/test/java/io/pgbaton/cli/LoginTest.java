@@ -23,7 +23,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// How the command line says who asks, and to whom.
+/// Tests how the CLI authenticates to services and verifies their certificates.
 class LoginTest {
 
     @TempDir
@@ -45,27 +45,27 @@ class LoginTest {
     }
 
     @Test
-    void itTakesTheTokenThatIsNamedMostClosely() throws IOException {
+    void usesTokenSourcesInOrderOfPrecedence() throws IOException {
         try (RecordedService service = new RecordedService().answering("/api/v1/clusters", List.of())) {
             run(service, Map.of());
             token(".config/pgbaton/token", "own\n");
             run(service, Map.of());
             run(service, Map.of("PGBATON_TOKEN_COMMAND", "echo ring; echo user: alice"));
             run(service, Map.of("PGBATON_TOKEN_FILE", token("other", "file").toString()));
-            run(service, Map.of("PGBATON_TOKEN", "said"));
+            run(service, Map.of("PGBATON_TOKEN", "env"));
             run(
                     service,
-                    Map.of("PGBATON_TOKEN", "said"),
+                    Map.of("PGBATON_TOKEN", "env"),
                     "--token-file",
                     home.resolve("other").toString());
 
             assertThat(service.logins())
-                    .containsExactly("", "Bearer own", "Bearer ring", "Bearer file", "Bearer said", "Bearer file");
+                    .containsExactly("", "Bearer own", "Bearer ring", "Bearer file", "Bearer env", "Bearer file");
         }
     }
 
     @Test
-    void aLinkHasACodeInPlaceOfTheToken() {
+    void loginLinkContainsCodeInsteadOfToken() {
         Map<String, String> environment = Map.of("PGBATON_TOKEN", "secret", "HOME", home.toString());
         try (RecordedService service =
                 new RecordedService().answering("/api/v1/session/link", Map.of("code", "4f2a", "seconds", 600))) {
@@ -89,34 +89,34 @@ class LoginTest {
     }
 
     @Test
-    void aTokenThatOthersCanReadIsNone() throws IOException {
+    void rejectsWorldReadableTokenFile() throws IOException {
         Path file = token("t", "x");
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));
         try (RecordedService service = new RecordedService()) {
             assertThat(run(service, Map.of(), "--token-file", file.toString()).err())
-                    .contains("others can read it: chmod 0600 " + file);
+                    .contains("is accessible to other users: run chmod 0600 " + file);
             assertThat(service.asked()).isEmpty();
         }
     }
 
     @Test
-    void oneLineSaysWhatIsMissing() {
+    void reportsAuthenticationErrorsOnOneLine() {
         try (RecordedService service = new RecordedService()
                 .refusing("/api/v1/clusters", 401, "this token of alice is revoked")
                 .refusing("/api/v1/clusters", 401, "this token of alice is revoked")
                 .refusing("/api/v1/clusters", 403, "alice is viewer of orders")) {
             assertThat(run(service, Map.of()).err())
-                    .startsWith("pgbaton: the monitor service asks who you are: give a token with --token-file")
+                    .startsWith("pgbaton: the monitor service requires authentication: provide a token with --token-file")
                     .hasLineCount(1);
             assertThat(run(service, Map.of("PGBATON_TOKEN", "x")).err())
-                    .isEqualTo("pgbaton: the monitor service does not know you: this token of alice is revoked\n");
+                    .isEqualTo("pgbaton: the monitor service rejected your credentials: this token of alice is revoked\n");
             assertThat(run(service, Map.of("PGBATON_TOKEN", "x")))
                     .isEqualTo(new Run(ExitCode.BAD_CONFIG, "", "pgbaton: alice is viewer of orders\n"));
         }
     }
 
     @Test
-    void withTlsItKnowsTheServiceAndShowsItsOwnCertificate() throws IOException {
+    void verifiesServerAndPresentsClientCertificate() throws IOException {
         Authority authority =
                 Authority.create(new AuthorityFolder(home.resolve("authority")), "prod", InstantSource.system());
         NewCredentials made = new NewCredentials(authority, NewCredentials.USUAL_LIFE);
@@ -129,7 +129,7 @@ class LoginTest {
         try (RecordedService service = RecordedService.secure(new LiveCredentials(monitor).context())
                 .answering("/api/v1/clusters", List.of())) {
             assertThat(run(service, Map.of("PGBATON_TOKEN", "secret")).err())
-                    .contains("its certificate does not count here: is --credentials this fleet's folder?");
+                    .contains("its certificate is not trusted; check that --credentials belongs to this fleet");
             Run shown = run(service, Map.of(), "--credentials", alice.path().toString());
             assertThat(shown.err()).isEmpty();
             Files.createDirectories(home.resolve(".config/pgbaton"));

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
-/// The manual pages of the distribution: all there, complete, and read by `man` without a complaint.
+/// Checks that the man pages are complete and render without warnings.
 class ManPagesTest {
 
     private static final Pattern OPTION = Pattern.compile("(?<![\\w-])--?[a-zA-Z?][a-z-]*");
@@ -28,7 +28,7 @@ class ManPagesTest {
     private Path folder;
 
     @Test
-    void everyCommandHasAPageWithEveryOptionOfItsHelp() {
+    void everyCommandHasPageWithAllOptions() {
         CommandLine grammar = ManPages.grammar();
 
         assertThat(pages).hasSizeGreaterThan(40);
@@ -49,14 +49,14 @@ class ManPagesTest {
     }
 
     @Test
-    void theySayHowACommandEndsAndGiveItsExamples() {
+    void pagesIncludeExitCodesAndExamples() {
         assertThat(pages.get("pgbaton-standby-switchover.1"))
                 .contains(".SH EXIT STATUS\n", "\\fB18\\fR\n", "\\fB22\\fR\n")
                 .contains(".SH EXAMPLES\n.PP\n.nf\n", "  pgbaton standby switchover \\-\\-cluster orders")
                 .contains("pgbaton\\-standby\\-promote(1)");
     }
 
-    /// The rules of man(7) that a typesetter would otherwise break silently on, for where there is none.
+    /// Checks the basic rules of man(7), for systems without groff.
     @Test
     void everyLineIsAKnownMacroOrText() {
         assertThat(pages).allSatisfy((file, page) -> {
@@ -71,7 +71,7 @@ class ManPagesTest {
     }
 
     @Test
-    void groffHasNothingToSay() throws IOException, InterruptedException {
+    void groffReportsNoWarnings() throws IOException, InterruptedException {
         assumeTrue(Files.isExecutable(Path.of("/usr/bin/groff")), "groff is not installed");
         for (Map.Entry<String, String> page : pages.entrySet()) {
             Path file = Files.writeString(folder.resolve(page.getKey()), page.getValue());

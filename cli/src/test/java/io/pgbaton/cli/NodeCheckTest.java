@@ -45,7 +45,7 @@ class NodeCheckTest {
     }
 
     @Test
-    void everythingIsLookedAtALineEach() {
+    void printsOneLinePerCheck() {
         agent.answering("/api/v1/node", said(Map.of("repmgr_slot_4", 0L), List.of(), 3L));
         Run run = check(orders(standby(Role.STANDBY, 0L, 0L, 1)), "--node-id", "3");
         assertThat(run.out()).isEqualTo("""
@@ -58,19 +58,19 @@ class NodeCheckTest {
                 \tReplication slots: OK (1 active)
                 \tMissing physical replication slots: OK (node has no missing physical replication slots)
                 \tLease: OK (N/A - node is standby)
-                \tAgent: OK (agent was heard 340 ms ago)
+                \tAgent: OK (last heartbeat 340 ms ago)
                 """);
         assertThat(run.code()).isEqualTo(ExitCode.SUCCESS);
     }
 
     @Test
-    void oneThingEndsAsMonitoringSystemsWantIt() {
+    void singleCheckUsesNagiosExitCodes() {
         ClusterStatus late = orders(standby(Role.STANDBY, 5_000L, 301_500L, 1));
         assertThat(check(late, "--node-id", "3", "--replication-lag").out())
-                .isEqualTo("WARNING (301 seconds, 5000 bytes, a warning from 300 on)\n");
+                .isEqualTo("WARNING (301 seconds, 5000 bytes, warning threshold: 300)\n");
         Run nagios = check(late, "--node-id", "3", "--replication-lag", "--nagios");
         assertThat(nagios.out())
-                .isEqualTo("REPMGR_REPLICATION_LAG WARNING: 301 seconds, 5000 bytes, a warning from 300 on"
+                .isEqualTo("REPMGR_REPLICATION_LAG WARNING: 301 seconds, 5000 bytes, warning threshold: 300"
                         + " | lag=301;300;600\n");
         assertThat(nagios.code().code()).isEqualTo(1);
 
@@ -81,9 +81,9 @@ class NodeCheckTest {
         assertThat(unknown.code().code()).isEqualTo(3);
     }
 
-    /// Its lag only begins to grow.
+    /// The lag is still below the threshold when replay stops.
     @Test
-    void aStandbyThatReplaysNothingMoreIsCriticalAtOnce() {
+    void stoppedReplayIsCriticalImmediately() {
         String issue = "orders-3: it replays nothing more: max_connections is 100 here, and 120 on its primary.";
         ClusterStatus low =
                 Fleet.orders(ClusterStatus.Health.DEGRADED, List.of(issue), standby(Role.STANDBY, 200L, 1_000L, 1));
@@ -92,7 +92,7 @@ class NodeCheckTest {
     }
 
     @Test
-    void limitsComeFromTheConfigurationFile() throws IOException {
+    void readsThresholdsFromConfigurationFile() throws IOException {
         Path conf = Files.writeString(
                 folder.resolve("agent.conf"),
                 "cluster=orders\nnode_id=3\nreplication_lag_warning=10\nreplication_lag_critical = 20 # s\n");
@@ -102,19 +102,19 @@ class NodeCheckTest {
                 conf.toString(),
                 "--replication-lag",
                 "--nagios");
-        assertThat(run.out()).endsWith("critical from 20 on | lag=20;10;20\n");
+        assertThat(run.out()).endsWith("critical threshold: 20 | lag=20;10;20\n");
         assertThat(run.code()).isEqualTo(ExitCode.CHECK_CRITICAL);
     }
 
     @Test
-    void aRoleThatIsNotTheRegisteredOneIsCritical() {
+    void roleMismatchIsCritical() {
         Run run = check(orders(standby(Role.PRIMARY, 0L, 0L, 1)), "--node-id", "3", "--role");
         assertThat(run.out()).isEqualTo("CRITICAL (node is registered as standby but running as primary)\n");
         assertThat(run.code()).isEqualTo(ExitCode.CHECK_CRITICAL);
     }
 
     @Test
-    void aStandbyThatStreamsFromNobodyIsMissedByThePrimary() {
+    void detachedStandbyFailsUpstreamAndDownstreamChecks() {
         ClusterStatus detached = orders(standby(Role.STANDBY, 0L, 0L, null));
         assertThat(check(detached, "--node-id", "3", "--upstream").out())
                 .isEqualTo("CRITICAL (node is not attached to an upstream)\n");
@@ -124,10 +124,10 @@ class NodeCheckTest {
     }
 
     @Test
-    void slotsAndTheArchiveAreTheAgentsToKnow() {
+    void slotAndArchiveChecksUseAgentData() {
         NodeStatus third = standby(Role.STANDBY, 0L, 0L, 1);
         assertThat(check(orders(third), "--node-id", "2", "--slots").out())
-                .isEqualTo("UNKNOWN (the node's agent does not say)\n");
+                .isEqualTo("UNKNOWN (no data from the node's agent)\n");
         agent.answering("/api/v1/node", said(Map.of("repmgr_slot_4", 0L, "old", 9L), List.of("old"), 128L));
         assertThat(check(orders(third), "--node-id", "3", "--slots", "--nagios").out())
                 .isEqualTo("REPMGR_INACTIVE_SLOTS CRITICAL: 1 of 2 physical replication slots is inactive: old"
@@ -137,7 +137,7 @@ class NodeCheckTest {
     }
 
     @Test
-    void aStandbyWithoutItsSlotIsNamed() {
+    void reportsMissingSlot() {
         NodeStatus primary = Fleet.healthyOrders().nodes().getFirst();
         agent.answering("/api/v1/node", said(Map.of("repmgr_slot_2", 0L), List.of(), 0L));
         NodeStatus near = new NodeStatus(
@@ -159,22 +159,22 @@ class NodeCheckTest {
     }
 
     @Test
-    void csvAndJsonSayTheSame() {
+    void printsCsvAndJson() {
         Run csv = check(Fleet.ordersWithALostStandby(), "--node-id", "3", "--csv");
         assertThat(csv.out()).contains("\"Server role\",\"OK\",\"node is standby\"\n");
-        assertThat(csv.out()).contains("\"Agent\",\"CRITICAL\",\"agent was heard 340 ms ago\"\n");
+        assertThat(csv.out()).contains("\"Agent\",\"CRITICAL\",\"last heartbeat 340 ms ago\"\n");
         assertThat(csv.code()).isEqualTo(ExitCode.ISSUES_FOUND);
         Run json = check(Fleet.healthyOrders(), "--node-id", "3", "--upstream", "--json");
         assertThat(json.out()).contains("\"check\"").contains("UPSTREAM").contains("\"status\"");
     }
 
     @Test
-    void whatDoesNotGoTogetherIsSaidInOneLine() {
+    void rejectsConflictingOptions() {
         assertThat(check(Fleet.healthyOrders(), "--node-id", "3", "--nagios").err())
-                .startsWith("pgbaton: --nagios needs one check: --role, ");
+                .startsWith("pgbaton: --nagios requires a single check: --role, ");
         assertThat(check(Fleet.healthyOrders(), "--node-id", "3", "--role", "--csv")
                         .err())
-                .startsWith("pgbaton: --csv is for all checks at once");
+                .startsWith("pgbaton: --csv cannot be used with a single check");
         assertThat(check(Fleet.healthyOrders(), "--node-id", "3", "--role", "--slots")
                         .code())
                 .isEqualTo(ExitCode.BAD_CONFIG);
@@ -184,7 +184,7 @@ class NodeCheckTest {
         return Fleet.orders(ClusterStatus.Health.OK, List.of(), third);
     }
 
-    /// Node 3, with the agent that is recorded.
+    /// Returns node 3, whose agent is the stub.
     private NodeStatus standby(Role runsAs, Long lagBytes, @Nullable Long lagMillis, @Nullable Integer upstream) {
         NodeStatus well = Fleet.standby(3, "  running", lagBytes, lagMillis);
         NodeStatus.Position position = well.reported().position();

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// `primary register`, `standby clone` and `node rejoin` differ in what they ask and in the code of their failure.
+/// Tests `primary register`, `standby clone` and `node rejoin`, which differ only in request type and exit code.
 class NodeRequestsTest {
 
     private final RecordedService failover = new RecordedService();
@@ -28,7 +28,7 @@ class NodeRequestsTest {
         "standby, clone, clone-standby, node 3 is a standby of orders",
         "node, rejoin, rejoin-node, node 3 is a standby of orders",
     })
-    void askForOneNodeAndSayWhatItIsNow(String object, String verb, String wish, String end) {
+    void submitsRequestAndPrintsResult(String object, String verb, String wish, String end) {
         Run run = ask(object, verb, State.DONE);
 
         assertThat(failover.asked().getFirst()).endsWith("\"wish\":{\"type\":\"" + wish + "\",\"node\":3}}");
@@ -38,28 +38,28 @@ class NodeRequestsTest {
 
     @ParameterizedTest
     @CsvSource({"primary, register, PROMOTION_FAIL", "standby, clone, BAD_BASEBACKUP", "node, rejoin, REJOIN_FAIL"})
-    void failWithRepmgrsCode(String object, String verb, ExitCode code) {
+    void failureUsesRepmgrExitCode(String object, String verb, ExitCode code) {
         Run run = ask(object, verb, State.FAILED);
 
-        assertThat(run.err()).contains(" failed: so\n");
+        assertThat(run.err()).contains(" failed: some reason\n");
         assertThat(run.code()).isEqualTo(code);
     }
 
     @ParameterizedTest
     @CsvSource({"primary, register, PROMOTION_FAIL", "standby, clone, BAD_CONFIG", "node, rejoin, BAD_CONFIG"})
-    void areRefusedWithTheReason(String object, String verb, ExitCode code) {
+    void refusalPrintsReason(String object, String verb, ExitCode code) {
         Run run = ask(object, verb, State.REFUSED);
 
-        assertThat(run.err()).startsWith("pgbaton: ").endsWith(": so\n");
+        assertThat(run.err()).startsWith("pgbaton: ").endsWith(": some reason\n");
         assertThat(run.code()).isEqualTo(code);
     }
 
     @ParameterizedTest
     @CsvSource({"primary, register", "standby, clone", "node, rejoin"})
-    void wantToKnowWhichNode(String object, String verb) {
+    void requiresNode(String object, String verb) {
         Run run = Run.of(object, verb, "--cluster", "orders");
 
-        assertThat(run.err()).isEqualTo("pgbaton: which node? give --node-id N, or -f with that node's agent.conf\n");
+        assertThat(run.err()).isEqualTo("pgbaton: no node specified: use --node-id N, or -f with the node's agent.conf\n");
         assertThat(run.code()).isEqualTo(ExitCode.BAD_CONFIG);
     }
 }

@@ -40,7 +40,7 @@ class NodeStatusTest {
     }
 
     @Test
-    void aNodeIsShownInFullWithWhatItsAgentAdds() {
+    void combinesMonitorAndAgentData() {
         NodeStatus well = Fleet.standby(3, "  running", 16_777_216L, 2500L);
         NodeStatus near = new NodeStatus(
                 well.node(), Fleet.profile("orders", 3, agent.url()), well.role(), well.status(), well.reported());
@@ -62,24 +62,24 @@ class NodeStatusTest {
                 \tLast replayed LSN: 0/5000060
                 \tLast received LSN: 0/6000060
                 \tReplication connections: 1 (orders-4:streaming)
-                \tAgent: 0.1.0 at %s, last heard 340 ms ago
+                \tAgent: 0.1.0 at %s, last heartbeat 340 ms ago
                 """.formatted(agent.url()));
         assertThat(run.code()).isEqualTo(ExitCode.SUCCESS);
     }
 
     @Test
-    void anAgentOutOfReachIsNoError() {
+    void unreachableAgentIsNotAnError() {
         Run run = status(Fleet.healthyOrders(), "--node-id", "1");
 
         assertThat(run.out())
                 .contains("\tLast written LSN: 0/5000060\n")
                 .contains(
-                        "\tAgent: 0.1.0 at http://127.0.0.1:1, last heard 212 ms ago, no word from it here (--verbose says why)\n");
+                        "\tAgent: 0.1.0 at http://127.0.0.1:1, last heartbeat 212 ms ago, not reachable from this host (use --verbose for the reason)\n");
         assertThat(run.code()).isEqualTo(ExitCode.SUCCESS);
     }
 
     @Test
-    void csvIsKeysAndValuesAsRepmgrWritesThem() {
+    void csvMatchesRepmgrFormat() {
         Run run = status(Fleet.healthyOrders(), "--node-id", "2", "--csv");
 
         assertThat(run.out()).startsWith("""
@@ -91,7 +91,7 @@ class NodeStatusTest {
     }
 
     @Test
-    void jsonReadsBack() {
+    void jsonRoundTrips() {
         Run run = status(Fleet.healthyOrders(), "--node-id", "2", "--json");
 
         assertThat(JsonCodec.read(run.out().getBytes(StandardCharsets.UTF_8), NodeStatus.class))
@@ -99,7 +99,7 @@ class NodeStatusTest {
     }
 
     @Test
-    void aNodeWithAnIssueEndsWith25() {
+    void nodeWithIssueExitsWith25() {
         Run run = status(Fleet.ordersWithALostStandby(), "--node-id", "3");
 
         assertThat(run.out()).endsWith("""
@@ -111,12 +111,12 @@ class NodeStatusTest {
     }
 
     @Test
-    void anUnknownNodeIsAnErrorThatSaysWhereToLook() {
+    void rejectsUnknownNodeWithHint() {
         Run run = status(Fleet.healthyOrders(), "--node-name", "orders-9");
 
         assertThat(run.err())
                 .isEqualTo("pgbaton: cluster orders has no node \"orders-9\": "
-                        + "pgbaton cluster show orders lists its nodes\n");
+                        + "run pgbaton cluster show orders to list its nodes\n");
         assertThat(run.code()).isEqualTo(ExitCode.BAD_CONFIG);
     }
 

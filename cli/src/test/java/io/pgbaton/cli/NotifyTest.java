@@ -59,14 +59,14 @@ class NotifyTest {
     }
 
     @Test
-    void theLogSaysWhoWasToldWhatAndWhyNot() {
+    void logShowsDeliveriesAndFailureReason() {
         notifier.answering("/api/v1/deliveries", List.of(MESSAGE));
 
         Run run = run("log", "--event", "failover_promote");
 
         assertThat(run.out())
                 .contains(
-                        "dlv_1 | orders  | failover_promote | webhook:hook | dead  | 1     | 2026-11-23 13:00:00+01:00")
+                        "dlv_1 | orders  | failover_promote | webhook:hook | dead  | 1        | 2026-11-23 13:00:00+01:00")
                 .contains("no success in 9 attempts");
         assertThat(notifier.asked()).containsExactly("GET /api/v1/deliveries?limit=20&event=failover_promote");
         assertThat(run("log", "--json").out()).contains("\"incident\" : \"inc_1\"");
@@ -75,10 +75,10 @@ class NotifyTest {
     }
 
     @Test
-    void aFileIsCheckedByWhoReadsIt() throws IOException {
+    void checkValidatesFileThroughNotifier() throws IOException {
         Path file = Files.writeString(folder.resolve("s.yaml"), "subscriptions: []");
         notifier.answering("/api/v1/subscriptions/check", Map.of("subscriptions", 0, "receivers", 0));
-        assertThat(run("check", file.toString()).out()).isEqualTo(file + " is right: 0 subscriptions, 0 receivers\n");
+        assertThat(run("check", file.toString()).out()).isEqualTo(file + " is valid: 0 subscriptions, 0 receivers\n");
         notifier.close();
         try (RecordedService strict = new RecordedService()) {
             strict.refusing("/api/v1/subscriptions/check", 400, "subscriptions.to: at least one is needed");
@@ -91,7 +91,7 @@ class NotifyTest {
     }
 
     @Test
-    void aTestShowsTheAnswer() {
+    void testPrintsReceiverResponse() {
         notifier.answering(
                 "/api/v1/targets/test",
                 Map.of("target", "webhook:hook", "result", "delivered", "reply", "HTTP 204", "millis", 12),
@@ -104,7 +104,7 @@ class NotifyTest {
     }
 
     @Test
-    void aPreviewShowsWhatWouldBeWritten() {
+    void previewPrintsHeadersAndBody() {
         notifier.answering(
                 "/api/v1/targets/preview",
                 Map.of(
@@ -121,17 +121,17 @@ class NotifyTest {
     }
 
     @Test
-    void aReplayNeedsToKnowWhich() {
+    void replayRequiresSelection() {
         notifier.answering("/api/v1/deliveries/replay", Map.of("replayed", 1));
 
-        assertThat(run("replay").err()).contains("which messages?");
-        assertThat(run("replay", "dlv_1").out()).isEqualTo("1 message is sent again\n");
+        assertThat(run("replay").err()).contains("no messages selected");
+        assertThat(run("replay", "dlv_1").out()).isEqualTo("1 message queued for redelivery\n");
         assertThat(notifier.asked())
                 .containsExactly("POST /api/v1/deliveries/replay {\"id\":\"dlv_1\",\"delivered\":false}");
     }
 
     @Test
-    void aSilenceHasAnEndAndAReason() {
+    void silenceSendsExpiryAndReason() {
         notifier.answering(
                 "/api/v1/silences",
                 Map.of(
@@ -148,19 +148,19 @@ class NotifyTest {
 
         Run run = run("silence", "orders", "--for", "2h", "--reason", "new disks");
 
-        assertThat(run.out()).startsWith("nobody is told of orders until ").contains("--end s1");
+        assertThat(run.out()).startsWith("silenced orders until ").contains("--end s1");
         assertThat(notifier.asked().getFirst()).contains("\"clusters\":\"orders\"", "\"reason\":\"new disks\"");
-        assertThat(run("silence", "--for", "2h").err()).contains("which clusters?");
+        assertThat(run("silence", "--for", "2h").err()).contains("no clusters specified");
     }
 
     @Test
-    void whoWantsASilenceToEndLaterDoesNotEndItNow() {
-        assertThat(run("silence", "--end", "s1", "--for", "2h").err()).contains("--end s1 ends it now: give it alone");
+    void rejectsEndCombinedWithDuration() {
+        assertThat(run("silence", "--end", "s1", "--for", "2h").err()).contains("--end s1 cannot be combined with options that create a silence");
         assertThat(notifier.asked()).isEmpty();
     }
 
     @Test
-    void anIncidentIsTakenOn() {
+    void listsAndAcknowledgesIncident() {
         notifier.answering("/api/v1/incidents/inc_1/acknowledge", Map.of("acknowledged", "inc_1"))
                 .answering(
                         "/api/v1/incidents",
@@ -180,14 +180,14 @@ class NotifyTest {
                                 "times",
                                 3,
                                 "details",
-                                "the server is crashed")));
+                                "the server has crashed")));
 
-        assertThat(run("incidents").out()).contains("inc_1 | orders  | node_down | 2     | open   | 3");
-        assertThat(run("incidents", "--acknowledge", "inc_1").out()).contains("takes inc_1 on");
+        assertThat(run("incidents").out()).contains("inc_1 | orders  | node_down | 2       | open   | 3");
+        assertThat(run("incidents", "--acknowledge", "inc_1").out()).contains("incident inc_1 acknowledged by ");
     }
 
     @Test
-    void theLogIsNarrowedAndReadPageByPage() {
+    void logAppliesFiltersAndFollowsPages() {
         notifier.paging("/api/v1/deliveries", List.of(MESSAGE), "/api/v1/deliveries?before=here")
                 .answering("/api/v1/deliveries", List.of(MESSAGE));
 
@@ -200,15 +200,15 @@ class NotifyTest {
     }
 
     @Test
-    void anIncidentIsDeclaredOver() {
+    void resolvesIncident() {
         notifier.answering("/api/v1/incidents/inc_1/resolve", Map.of("resolved", "inc_1"));
 
-        assertThat(run("incidents", "--resolve", "inc_1").out()).contains("says that inc_1 is over");
+        assertThat(run("incidents", "--resolve", "inc_1").out()).contains("incident inc_1 resolved by ");
         assertThat(notifier.asked()).singleElement().asString().startsWith("POST /api/v1/incidents/inc_1/resolve");
     }
 
     @Test
-    void whoIsSubscribedIsChangedInTheEditionThatWasSeen() throws IOException {
+    void listsChangesAndRemovesSubscriptions() throws IOException {
         Path file = Files.writeString(folder.resolve("team.yaml"), "to:\n  topic: orders\n");
         notifier.answering(
                         "/api/v1/subscriptions",
@@ -234,13 +234,13 @@ class NotifyTest {
                         Map.of("edition", 18, "subscriptions", List.of("team"), "dryRun", false));
 
         assertThat(run("subscriptions").out())
-                .contains("on-call | the notifier's file | mail:a@b.c", "team    | notify subscribe    | topic:orders");
+                .contains("on-call | subscriptions file | mail:a@b.c", "team    | notify subscribe   | topic:orders");
         assertThat(run("subscriptions", "team").out()).isEqualTo("{\n  \"name\" : \"team\"\n}\n");
-        assertThat(run("subscriptions", "on-call").err()).contains("no subscription \"on-call\" was made by");
+        assertThat(run("subscriptions", "on-call").err()).contains("no shared subscription named \"on-call\"");
         assertThat(run("subscribe", file.toString(), "--as", "team").out())
-                .isEqualTo("team is subscribed: edition 18\n");
-        assertThat(run("unsubscribe", "team").out()).isEqualTo("team is removed: edition 18\n");
-        assertThat(run("subscribe", file.toString()).err()).contains("give --as NAME or --all");
+                .isEqualTo("subscribed: team (edition 18)\n");
+        assertThat(run("unsubscribe", "team").out()).isEqualTo("team was removed (edition 18)\n");
+        assertThat(run("subscribe", file.toString()).err()).contains("specify either --as NAME for one subscription, or --all");
         assertThat(notifier.asked())
                 .anyMatch(asked -> asked.startsWith("PUT /api/v1/subscriptions/team?dryRun=false&by=")
                         && asked.endsWith("{\"yaml\":\"to:\\n  topic: orders\\n\"}"))

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/// One element of an answer that cannot be read hides nothing else.
+/// Tests that one unreadable record in a response does not hide the others.
 class OddElementTest {
 
     private static final Map<String, Object> ODD = Map.of("cluster", "crm", "health", "OK");
@@ -43,12 +43,12 @@ class OddElementTest {
     }
 
     @Test
-    void theFleetIsShownWithALineForTheOddCluster() {
+    void fleetShowListsUnreadableCluster() {
         Run table = run("fleet", "show");
 
         assertThat(table.out())
-                .containsPattern(" crm +\\| \\? .*unreadable, no ClusterStatus \\(")
-                .containsSubsequence("crm", "billing | down", "orders  | ok", "3 clusters, 1 ok, 2 not");
+                .containsPattern(" crm +\\| \\? .*unreadable, an invalid ClusterStatus \\(")
+                .containsSubsequence("crm", "billing | down", "orders  | ok", "3 clusters, 1 healthy, 2 unhealthy");
         assertThat(table.code()).isEqualTo(ExitCode.ISSUES_FOUND);
         assertThat(run("fleet", "show", "--csv").out()).isEqualTo("""
                 crm,unreadable,-1,-1,-1,-1,-1
@@ -60,15 +60,15 @@ class OddElementTest {
     }
 
     @Test
-    void theFleetIsWatched() {
+    void fleetWatchListsUnreadableCluster() {
         Run watched = run("fleet", "watch", "--count", "1");
 
-        assertThat(watched.out()).contains("3 clusters, 1 ok, 2 not", "crm", "billing", "orders");
+        assertThat(watched.out()).contains("3 clusters, 1 healthy, 2 unhealthy", "crm", "billing", "orders");
         assertThat(watched.code()).isEqualTo(ExitCode.SUCCESS);
     }
 
     @Test
-    void allNodesOfTheOthersAreShown() {
+    void clusterShowListsRemainingClusters() {
         Run shown = run("cluster", "show", "--all");
 
         assertThat(shown.out()).contains("orders-3", "billing-1");
@@ -77,7 +77,7 @@ class OddElementTest {
     }
 
     @Test
-    void theServiceTellsOfClustersWhoseStatusOrViewIsOdd() {
+    void serviceStatusReportsUnreadableStatusOrView() {
         Run unknown = run("service", "status");
         service.answering("/api/v1/clusters/crm/view", Map.of("cluster", "crm"));
         Run odd = run("service", "status");
@@ -85,14 +85,14 @@ class OddElementTest {
 
         assertThat(unknown.out()).containsPattern(" crm +\\| \\? ").contains(" orders ", " billing ");
         assertThat(unknown.err()).contains("crm: nothing at /api/v1/clusters/crm/view");
-        assertThat(odd.err()).startsWith("crm: ").contains("no ClusterView");
+        assertThat(odd.err()).startsWith("crm: ").contains("an invalid ClusterView");
         assertThat(odd.code()).isEqualTo(ExitCode.ISSUES_FOUND);
         assertThat(csv.out()).contains("orders,3,orders-3,", "billing,1,billing-1,");
         assertThat(csv.code()).isEqualTo(ExitCode.ISSUES_FOUND);
     }
 
     @Test
-    void eventsAreToldWithoutTheOddOneAndOfAnOddCluster() {
+    void clusterEventSkipsUnreadableEventsAndClusters() {
         service.answering(
                 "/api/v1/events",
                 List.of(
@@ -103,7 +103,7 @@ class OddElementTest {
         Run ofOne = run("cluster", "event", "--cluster", "crm");
 
         assertThat(all.out()).containsSubsequence("it is up", "it is down");
-        assertThat(all.err()).contains("an event of crm: unreadable, no ClusterEvent");
+        assertThat(all.err()).contains("skipped an event of crm: unreadable, an invalid ClusterEvent");
         assertThat(all.code()).isEqualTo(ExitCode.ISSUES_FOUND);
         assertThat(ofOne.out()).containsSubsequence("it is up", "it is down");
     }

@@ -26,8 +26,8 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLPeerUnverifiedException;
 
-/// A pgbaton service over real HTTP: it answers each path with the records it was given, the last one again and
-/// again.
+/// A stub pgbaton service over HTTP. It returns the queued responses for each path in order, and repeats the last
+/// one.
 final class RecordedService implements AutoCloseable {
 
     private final String scheme;
@@ -39,7 +39,7 @@ final class RecordedService implements AutoCloseable {
 
     private final List<String> warnings = Collections.synchronizedList(new ArrayList<>());
 
-    /// `next` is where a list goes on; empty: nowhere.
+    /// `next` is the path of the next page, or empty if there is none.
     private record Answer(int status, Object record, String next) {
 
         Answer(int status, Object record) {
@@ -51,7 +51,7 @@ final class RecordedService implements AutoCloseable {
         this("http", HttpServer::create);
     }
 
-    /// With TLS, which asks callers for their certificate.
+    /// Creates a stub that uses TLS and requests a client certificate.
     static RecordedService secure(SSLContext tls) {
         return new RecordedService("https", (address, backlog) -> {
             HttpsServer made = HttpsServer.create(address, backlog);
@@ -82,7 +82,7 @@ final class RecordedService implements AutoCloseable {
         server.start();
     }
 
-    /// A page of a list that goes on.
+    /// Queues one page of a list, with a link to the next page.
     RecordedService paging(String path, Object rows, String next) {
         queue(path, new Answer(200, rows, next));
         return this;
@@ -99,7 +99,7 @@ final class RecordedService implements AutoCloseable {
         return this;
     }
 
-    /// Said with each answer.
+    /// Adds a warning header to every response.
     RecordedService warning(String line) {
         warnings.add(line);
         return this;
@@ -110,28 +110,28 @@ final class RecordedService implements AutoCloseable {
         return this;
     }
 
-    /// Runs a command about `orders` against this service, which says at once how its request stands.
+    /// Runs a command for the cluster `orders` against this stub, which immediately reports the request in `state`.
     Run ask(RequestStatus.State state, String... command) {
         answering(
                 "/api/v1/clusters/orders/requests",
                 new RequestStatus(
-                        new RequestId("r-1"), Fleet.ORDERS, state, List.of(new RequestStatus.Step(Fleet.NOON, "so"))));
+                        new RequestId("r-1"), Fleet.ORDERS, state, List.of(new RequestStatus.Step(Fleet.NOON, "some reason"))));
         List<String> all = new ArrayList<>(List.of(command));
         all.addAll(List.of("--cluster", "orders", "--failover-url", url(), "--wait", "0"));
         return Run.of(all.toArray(String[]::new));
     }
 
-    /// `GET /path?query`, or `POST /path body`.
+    /// Returns the received requests as `GET /path?query` or `POST /path body`.
     List<String> asked() {
         return List.copyOf(asked);
     }
 
-    /// What each request said of who sends it; empty for one that said nothing.
+    /// Returns the `Authorization` header of each request, or an empty string if it had none.
     List<String> logins() {
         return List.copyOf(logins);
     }
 
-    /// Whose certificates were shown; empty for none.
+    /// Returns the client certificate subject of each request, or an empty string if it had none.
     List<String> certificates() {
         return List.copyOf(certificates);
     }

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// An installation in `directory`, whose agent program has a recorded survey in place of a server to ask.
+/// An installation in `directory` whose stub agent prints a recorded survey instead of querying PostgreSQL.
 record RecordedSurvey(Path directory) {
 
     static final Survey.Daemon RUNS = new Survey.Daemon(4711, false);
@@ -48,7 +48,7 @@ record RecordedSurvey(Path directory) {
                         List.of(
                                 new Survey.Setting("node_id", "1", "repmgr.conf"),
                                 new Survey.Setting("conninfo", "host=db1 user=repmgr", "repmgr.conf")),
-                        List.of(new Survey.Setting("promote_command", "", "the agent promotes by itself"))));
+                        List.of(new Survey.Setting("promote_command", "", "the agent promotes automatically"))));
         Files.write(directory.resolve("home/bin/survey.json"), JsonCodec.write(survey));
     }
 

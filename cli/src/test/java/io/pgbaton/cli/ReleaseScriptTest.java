@@ -14,7 +14,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// `scripts/release` with a key of GnuPG that is thrown away, and a small tarball; checked as SECURITY.md says.
+/// Runs `scripts/release` with a temporary GnuPG key and a small tarball, and verifies the result as SECURITY.md
+/// describes.
 class ReleaseScriptTest {
 
     private static final String SCRIPT =
@@ -59,12 +60,12 @@ class ReleaseScriptTest {
     }
 
     @AfterEach
-    void endAgentOfTheKeys() throws IOException, InterruptedException {
+    void stopGpgAgent() throws IOException, InterruptedException {
         good(directory, "gpgconf", "--kill", "all");
     }
 
     @Test
-    void aReleaseIsSignedAndAChangedOneIsFoundOut() throws IOException, InterruptedException {
+    void signsReleaseAndDetectsTampering() throws IOException, InterruptedException {
         Path release = directory.resolve("release");
         String[] make = {
             SCRIPT, "release@example.org", directory.resolve("built.tar.gz").toString(), release.toString()

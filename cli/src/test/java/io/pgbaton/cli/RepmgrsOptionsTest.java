@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// Options that a repmgr user's fingers know.
+/// Tests compatibility with repmgr's command-line options.
 class RepmgrsOptionsTest {
 
     private final RecordedService monitor = new RecordedService();
@@ -31,7 +31,7 @@ class RepmgrsOptionsTest {
     }
 
     @Test
-    void aDumpHasEverySettingAndNoSecret() throws IOException {
+    void dumpListsSettingsAndMasksSecrets() throws IOException {
         Path conf = Files.writeString(directory.resolve("agent.conf"), """
                 node_id=2  # the second
                 cluster = 'orders'
@@ -55,19 +55,19 @@ class RepmgrsOptionsTest {
     }
 
     @Test
-    void aDumpOfNoFileIsRefused() {
+    void dumpRequiresConfigurationFile() {
         assertThat(Run.of("--dump-config").err())
-                .contains("no configuration file here")
+                .contains("no configuration file found")
                 .hasLineCount(1);
     }
 
     @Test
-    void theVersionIsANumberToo() {
+    void printsVersionNumber() {
         assertThat(Run.of("--version-number").out()).matches("\\d+\n");
     }
 
     @Test
-    void levelsAreVerboseAndQuiet() {
+    void logLevelControlsVerbosity() {
         monitor.answering("/api/v1/clusters", List.of());
 
         assertThat(Run.of("cluster", "show", "-L", "DEBUG", "--monitor-url", monitor.url())
@@ -85,7 +85,7 @@ class RepmgrsOptionsTest {
     }
 
     @Test
-    void serviceStatusHasRepmgrsLineForEachNode() {
+    void serviceStatusCsvMatchesRepmgrFormat() {
         monitor.answering("/api/v1/clusters/orders", Fleet.ordersWithALostStandby());
 
         assertThat(status("--csv").out().lines())
@@ -93,7 +93,7 @@ class RepmgrsOptionsTest {
     }
 
     @Test
-    void aShortServiceStatusHasFewerColumns() {
+    void compactServiceStatusOmitsColumns() {
         assertThat(status("--compact", "--detail").out())
                 .contains("Automatic failover", "Switchover")
                 .doesNotContain("Last failover");
@@ -109,7 +109,7 @@ class RepmgrsOptionsTest {
             standby promote --node-id 2 -F --siblings-follow                                              | promote-standby
             standby follow --node-id 2 -R postgres -b /usr/bin                                            | follow-upstream
             """)
-    void whatHasNothingToChooseHereIsTakenWithAWord(String command, String wish) {
+    void acceptsIgnoredOptionsWithNotice(String command, String wish) {
         Run run = failover.ask(State.DONE, command.split(" "));
 
         assertThat(failover.asked().getFirst()).contains("\"wish\":{\"type\":\"" + wish + "\"");
@@ -120,26 +120,26 @@ class RepmgrsOptionsTest {
     }
 
     @Test
-    void aSwitchoverTakesSeveralOfThem() {
+    void switchoverAcceptsIgnoredOptions() {
         failover.answering("/api/v1/clusters/orders/view", Fleet.view(1, 7), Fleet.view(2, 8));
 
         Run run = failover.ask(
                 State.DONE,
                 "standby switchover --siblings-follow --force-rewind --always-promote --repmgrd-no-pause".split(" "));
 
-        assertThat(run.err()).contains("nothing to choose here");
+        assertThat(run.err()).contains("options are ignored");
         assertThat(failover.asked()).anyMatch(question -> question.contains("\"type\":\"switchover\""));
         assertThat(run.code()).isEqualTo(ExitCode.SUCCESS);
     }
 
     @Test
-    void aHostThatIsNoneIsACallForHelp() {
+    void trailingHostOptionPrintsHelp() {
         assertThat(Run.of("-h").out()).startsWith("Usage: pgbaton ");
         assertThat(Run.of("cluster", "show", "-h").out()).startsWith("Usage: pgbaton cluster show ");
     }
 
     @Test
-    void optionsMayStandBeforeTheVerb() {
+    void acceptsOptionsBeforeVerb() {
         monitor.answering("/api/v1/clusters/orders", Fleet.healthyOrders());
 
         Run run = Run.of("--monitor-url", monitor.url(), "--csv", "cluster", "show", "orders");
@@ -147,28 +147,28 @@ class RepmgrsOptionsTest {
         assertThat(run.out()).startsWith("1,0,0\n");
         assertThat(run.code()).isEqualTo(ExitCode.SUCCESS);
         assertThat(Run.of("--csv", "--bogus", "cluster", "show").err())
-                .contains("there is no \"--bogus\" here", "pgbaton cluster show --help")
+                .contains("unknown command or option \"--bogus\"", "pgbaton cluster show --help")
                 .hasLineCount(1);
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             cluster show --log-to-file                    | >> FILE 2>&1
-            standby clone -F --node-id 2                  | leave it out
+            standby clone -F --node-id 2                  | omit the option
             standby clone --recovery-min-apply-delay=5min | recovery_min_apply_delay
             node check --data-directory-config            | data_directory
-            node control --disable-wal-receiver           | by themselves
+            node control --disable-wal-receiver           | stopped automatically
             service start                                 | pgbaton daemon start
             """)
-    void whatThereIsNotIsRefusedWithWhatToDoInstead(String command, String instead) {
+    void rejectsUnsupportedOptionWithHint(String command, String instead) {
         Run run = Run.of(command.split(" "));
 
-        assertThat(run.err()).contains("there is no ", instead).hasLineCount(1);
+        assertThat(run.err()).contains("unknown command or option ", instead).hasLineCount(1);
         assertThat(run.code()).isEqualTo(ExitCode.BAD_CONFIG);
     }
 
     @Test
-    void aWaitNeedsNoNumber() {
+    void waitValueIsOptional() {
         failover.ask(State.DONE, "service", "unpause");
 
         Run run = Run.of(
@@ -179,7 +179,7 @@ class RepmgrsOptionsTest {
     }
 
     @Test
-    void anUpstreamIsNotPassedOverInSilence() {
+    void registerRejectsUpstreamOption() {
         Run run = failover.ask(State.DONE, "standby", "register", "--node-id", "3", "--upstream-node-id", "2");
 
         assertThat(run.err())

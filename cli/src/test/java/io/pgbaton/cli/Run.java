@@ -11,7 +11,8 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
 
-/// One run of the command line, in a zone that is not UTC. JSON is held against its schema.
+/// The result of running the CLI in-process, in a time zone other than UTC. JSON output is validated against its
+/// schema.
 record Run(ExitCode code, String out, String err) {
 
     static Run of(String... arguments) {

@@ -47,7 +47,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// From nothing to a fleet whose parts know each other, as a person types it.
+/// Tests the `security`, `token` and `node enrol` commands, starting from an empty directory.
 class SecurityTest {
 
     @TempDir
@@ -90,7 +90,7 @@ class SecurityTest {
     }
 
     @Test
-    void initMakesAFolderForEachPartAndNothingTwice() throws IOException {
+    void initCreatesOneDirectoryPerComponentOnlyOnce() throws IOException {
         try (var folders = Files.list(fleet)) {
             assertThat(folders.map(folder -> folder.getFileName().toString()))
                     .containsExactlyInAnyOrder(
@@ -106,11 +106,11 @@ class SecurityTest {
                             "person-admin",
                             "admin.token");
         }
-        refused(run("security", "init", "--fleet", "prod"), "has an authority already");
+        refused(run("security", "init", "--fleet", "prod"), "already contains a CA");
     }
 
     @Test
-    void whatInterruptedInitIsEndedByRunningItAgain() throws IOException {
+    void rerunCompletesInterruptedInit() throws IOException {
         Path other = temporary.resolve("other");
         Path inTheWay = Files.createFile(Files.createDirectory(other).resolve("kafka-2"));
         String[] init = {
@@ -121,23 +121,23 @@ class SecurityTest {
         Files.delete(inTheWay);
         refused(
                 run("security", "init", "--fleet", "prod", "--services", "s1", other.toString()),
-                "is called test: say --fleet test");
+                "is named test: specify --fleet test");
         good(run(init));
 
         assertThat(Credentials.read(new CredentialsFolder(inTheWay)).identity().uri())
                 .isEqualTo("pgbaton://test/server/kafka-2");
         assertThat(other.resolve("admin.token")).exists();
-        refused(run(init), "has an authority already");
+        refused(run(init), "already contains a CA");
     }
 
     @Test
-    void anAuthorityThatWasLeftHalfMadeIsMadeAnew() throws IOException {
+    void initRecreatesIncompleteCa() throws IOException {
         Path other = temporary.resolve("other");
         Path inTheWay = Files.createFile(Files.createDirectory(other).resolve("failover-s1"));
         String[] init = {"security", "init", "--fleet", "test", "--services", "s1", other.toString()};
         assertThat(run(init).code()).isNotEqualTo(ExitCode.SUCCESS);
         Files.delete(inTheWay);
-        // the last that is written of it
+        // This is the last CA file that is written.
         Files.delete(other.resolve("authority/revoked.crl"));
 
         good(run(init));
@@ -146,11 +146,11 @@ class SecurityTest {
     }
 
     @Test
-    void nobodyLosesHisKeysToSomebodyElse() throws IOException {
+    void issueDoesNotOverwriteKeysOfAnotherIdentity() throws IOException {
         String before = Files.readString(fleet.resolve("monitor-s1/tls.crt"));
 
-        refused(run("security", "issue", "server/monitor-s1"), "has the keys of pgbaton://prod/service/monitor/s1");
-        refused(run("security", "issue", "server/authority"), "is the authority's");
+        refused(run("security", "issue", "server/monitor-s1"), "contains the keys of pgbaton://prod/service/monitor/s1");
+        refused(run("security", "issue", "server/authority"), "contains the CA's key");
         assertThat(Files.readString(fleet.resolve("monitor-s1/tls.crt"))).isEqualTo(before);
 
         good(run("security", "issue", "person/alice/viewer/orders"));
@@ -158,30 +158,30 @@ class SecurityTest {
     }
 
     @Test
-    void aDryRunWritesNothing() {
+    void dryRunWritesNothing() {
         Path other = temporary.resolve("other");
 
         Run run = good(run("security", "init", "--fleet", "test", "--dry-run", "--json", other.toString()));
 
-        assertThat(run.out()).contains("authority of test", "pgbaton security join CLUSTER NODE");
+        assertThat(run.out()).contains("create the CA of fleet test", "pgbaton security join CLUSTER NODE");
         assertThat(other).doesNotExist();
     }
 
     @Test
-    void whatCannotWorkIsRefusedBeforeAnythingIsMade() {
+    void initValidatesAddressesBeforeWriting() {
         Path other = temporary.resolve("other");
 
         refused(
                 run("security", "init", "--fleet", "test", "--issuer", "http://s1:8741", other.toString()),
-                "--issuer \"http://s1:8741\" is no address that nodes get keys from: write https://HOST:8741");
+                "--issuer \"http://s1:8741\" is not a valid enrollment URL: expected https://HOST:8741");
         refused(
                 run("security", "init", "--fleet", "test", "--services", "s1,me@s2", other.toString()),
-                "--services \"me@s2\" is no host's name or address");
+                "--services \"me@s2\" is not a valid host name or IP address");
         assertThat(other).doesNotExist();
     }
 
     @Test
-    void whatIsLeftToDoNamesWholePaths() {
+    void nextStepsUseAbsolutePaths() {
         assertThat(good(run("security", "init", "--fleet", "test", "--dry-run", "here"))
                         .out())
                 .contains("pgbaton.security.authority="
@@ -189,12 +189,12 @@ class SecurityTest {
     }
 
     @Test
-    void anAuthorityWhoseSecretsOthersReadIssuesNothing() throws IOException {
+    void refusesToIssueIfCaSecretsAreWorldReadable() throws IOException {
         for (String secret : List.of("fleet.key", "heartbeat.keys", "token.key")) {
             Path file = fleet.resolve("authority").resolve(secret);
             Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));
 
-            refused(run("security", "issue", "node/orders/7"), "others can read it: chmod 0600 " + file);
+            refused(run("security", "issue", "node/orders/7"), "is accessible to other users: run chmod 0600 " + file);
             Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
         }
         assertThat(fleet.resolve("node-orders-7")).doesNotExist();
@@ -217,7 +217,7 @@ class SecurityTest {
     }
 
     @Test
-    void aTokenMakesAHostANode() throws IOException {
+    void enrollsNodeWithJoinToken() throws IOException {
         Path data = Files.createDirectory(temporary.resolve("data"));
         Path conf = Files.writeString(
                 temporary.resolve("agent.conf"),
@@ -227,7 +227,7 @@ class SecurityTest {
         try (EnrolmentService _ = service()) {
             assertThat(good(run("node", "enrol", "--join", token, "-f", conf.toString(), "--dry-run"))
                             .out())
-                    .contains("would be done: credentials for db1.example.org");
+                    .contains("would be done: create credentials for db1.example.org");
             Run run = good(run("node", "enrol", "--join", token, "-f", conf.toString(), "--postgres"));
 
             Path credentials = temporary.resolve("credentials");
@@ -242,29 +242,29 @@ class SecurityTest {
                     .doesNotContain(token);
             refused(
                     run("node", "enrol", "--join", token, "-f", conf.toString()),
-                    "not enrolled: the join token of node 1");
+                    "enrollment failed: the join token of node 1");
         }
         assertThat(run("node", "enrol", "--join", token(), "-f", conf.toString())
                         .code())
-                .as("nobody answers")
+                .as("the failover service is down")
                 .isEqualTo(ExitCode.CONNECTION);
         Path elsewhere = temporary.resolve("elsewhere");
         assertThat(run("node", "enrol", "--join", token(), "--hosts", "db1", "--output", elsewhere.toString())
                         .code())
                 .isEqualTo(ExitCode.CONNECTION);
-        assertThat(elsewhere).as("nothing is left of what failed").doesNotExist();
+        assertThat(elsewhere).as("a failed enrollment leaves no directory").doesNotExist();
     }
 
     @Test
-    void whatIsNoTokenIsNotShown() {
+    void doesNotPrintInvalidJoinToken() {
         Run run = run("node", "enrol", "--join", "pgbaton-join.SECRET", "--output", "x", "--hosts", "db1");
 
-        refused(run, "that is no join token");
+        refused(run, "the join token is invalid");
         assertThat(run.err()).doesNotContain("SECRET");
     }
 
     @Test
-    void statusShowsWhoHasWhatAndRevokeEndsIt() {
+    void statusListsCredentialsUntilRevoked() {
         good(run("security", "issue", "node/orders/7", "--hosts", "db7"));
         good(run("token", "create", "--role", "operator", "--clusters", "orders-*", "--ttl", "8h", "alice"));
 
@@ -275,9 +275,9 @@ class SecurityTest {
         good(run("security", "revoke", "node/orders/7", "--json"));
         good(run("token", "revoke", "alice"));
         assertThat(good(run("security", "status")).out()).contains("revoked").doesNotContain("alice");
-        refused(run("security", "revoke", "node/orders/7"), "has no certificate that counts");
-        refused(run("token", "revoke", "alice"), "no token that counts");
-        refused(run("security", "revoke", "orders/7"), "names no part of the fleet prod: write such as node/orders/1");
+        refused(run("security", "revoke", "node/orders/7"), "has no valid certificate");
+        refused(run("token", "revoke", "alice"), "no valid token matches alice");
+        refused(run("security", "revoke", "orders/7"), "is not a valid identity in fleet prod: expected a value such as node/orders/1");
     }
 
     private AuthorityFolder authority() {
@@ -285,21 +285,22 @@ class SecurityTest {
     }
 
     @Test
-    void aJoinTokenIsWithdrawnAlsoWhenNobodyHasUsedIt() {
+    void revokeWithdrawsUnusedJoinToken() {
         String unused = token();
 
         assertThat(good(run("security", "revoke", "node/orders/1")).out())
-                .contains("nobody becomes pgbaton://prod/node/orders/1 by the join token that was open");
+                .contains("withdraw the unused join token of pgbaton://prod/node/orders/1");
 
         JoinToken stolen = JoinToken.parse(unused);
         assertThat(new JoinTokens(authority(), InstantSource.system()).find(stolen.id(), stolen.secret()))
                 .isInstanceOf(JoinTokens.Closed.class);
-        refused(run("security", "revoke", "node/orders/1"), "has no certificate that counts");
+        refused(run("security", "revoke", "node/orders/1"), "has no valid certificate");
     }
 
-    /// The others hear its part for two weeks more, and `renew --readmit` lets it in again.
+    /// An expired certificate is still accepted during the two-week grace period, and `renew --readmit` can renew
+    /// it.
     @Test
-    void aCertificateThatHasEndedCanBeRevoked() {
+    void revokesExpiredCertificate() {
         Identity node = new Identity.Node("prod", new ClusterId("orders"), new NodeId(7));
         CredentialsFolder stolen = new NewCredentials(
                         Authority.open(authority(), InstantSource.system()), Duration.ofMinutes(-1))
@@ -320,7 +321,7 @@ class SecurityTest {
     }
 
     @Test
-    void whoEndedLongAgoIsShownAndMissedByNobody() {
+    void statusListsLongExpiredCertificateWithoutFailing() {
         ended(7, Duration.ofDays(40));
         assertThat(good(run("security", "status")).out()).contains("pgbaton://prod/node/orders/7");
 
@@ -329,15 +330,15 @@ class SecurityTest {
     }
 
     @Test
-    void whoMadeAJoinTokenStandsInTheJournal() throws IOException {
+    void journalRecordsJoinTokenWithoutSecret() throws IOException {
         JoinToken made = JoinToken.parse(token());
 
         assertThat(Files.readString(authority().journal()))
-                .contains(" made a join token for node 1 of orders until ")
+                .contains(" created a join token for node 1 of orders, valid until ")
                 .doesNotContain(made.secret());
     }
 
-    /// Renews a certificate again and again, until that is refused.
+    /// Renews a certificate repeatedly until a renewal is refused.
     private List<BigInteger> renewals(Credentials.KeyPairOf stolen) throws GeneralSecurityException {
         CredentialsIssuer issuer = new CredentialsIssuer(authority(), InstantSource.system());
         List<BigInteger> got = new ArrayList<>();
@@ -359,7 +360,7 @@ class SecurityTest {
     }
 
     @Test
-    void whoRenewsWhatHeStoleWhileItIsRevokedKeepsNothing() throws Exception {
+    void revocationCoversConcurrentRenewals() throws Exception {
         good(run("security", "issue", "node/orders/7", "--hosts", "db7"));
         Credentials.KeyPairOf stolen = Credentials.read(new CredentialsFolder(fleet.resolve("node-orders-7")))
                 .tls();
@@ -376,58 +377,58 @@ class SecurityTest {
     }
 
     @Test
-    void aTokenIsPrintedAloneSoThatAFileCanTakeIt() {
+    void printsOnlyTokenToStdout() {
         Run run = good(run("token", "create", "--role", "viewer", "bob"));
 
         assertThat(run.out().strip()).matches("[\\w-]+\\.[\\w-]+\\.[\\w-]+");
-        assertThat(run.err()).contains("bob is viewer of * until");
+        assertThat(run.err()).contains("bob has the viewer role on clusters * until");
         good(run("token", "create", "--role", "viewer", "--dry-run", "--json"));
-        refused(run("token", "create", "--role", "root"), "there is no role \"root\"");
-        refused(run("token", "create", "--role", "viewer", "--clusters", "a b"), "names no clusters");
+        refused(run("token", "create", "--role", "root"), "unknown role \"root\"");
+        refused(run("token", "create", "--role", "viewer", "--clusters", "a b"), "invalid cluster selector");
         refused(run("token", "create", "--role", "viewer", "--ttl", "400d"), "365 days");
     }
 
     @Test
-    void aKeyIsReplacedInItsOrder() {
+    void enforcesOrderOfRotationSteps() {
         refused(
                 run("security", "rotate", "authority", "use"),
-                "there is no second authority yet: `pgbaton security rotate authority prepare`");
-        assertThat(good(run("security", "rotate", "heartbeats")).out()).contains("nothing is under way");
+                "there is no new CA yet: run `pgbaton security rotate authority prepare`");
+        assertThat(good(run("security", "rotate", "heartbeats")).out()).contains("no rotation is in progress");
         assertThat(good(run("security", "rotate", "heartbeats", "prepare", "--json"))
                         .out())
-                .contains("everybody learns the new key; next: use");
-        refused(run("security", "rotate", "heartbeats", "use"), "(--now does it at once)");
+                .contains("the new key is being distributed; next: use");
+        refused(run("security", "rotate", "heartbeats", "use"), "(use --now to skip the wait)");
         good(run("security", "rotate", "heartbeats", "use", "--now"));
         good(run("security", "rotate", "decisions", "use"));
         assertThat(run("security", "status").out())
-                .contains("being replaced: decisions", "being replaced: heartbeats, the new key signs; next: finish");
-        refused(run("security", "rotate", "heartbeats", "jump"), "there is no step \"jump\"");
-        refused(run("security", "rotate", "everything"), "there is no key \"everything\"");
+                .contains("rotation in progress (decisions)", "rotation in progress (heartbeats): heartbeats are signed with the new key; next: finish");
+        refused(run("security", "rotate", "heartbeats", "jump"), "unknown step \"jump\"");
+        refused(run("security", "rotate", "everything"), "unknown key \"everything\"");
     }
 
     @Test
-    void oneAtATimeReplacesKeys() throws IOException {
+    void rejectsConcurrentRotation() throws IOException {
         try (FileChannel file = PrivateFile.openLock(fleet.resolve("rotation.lock"));
                 FileLock _ = file.lock()) {
-            refused(run("security", "rotate", "heartbeats", "prepare"), "somebody else replaces a key at this moment");
-            assertThat(good(run("security", "rotate", "heartbeats")).out()).contains("nothing is under way");
+            refused(run("security", "rotate", "heartbeats", "prepare"), "another key rotation command is running");
+            assertThat(good(run("security", "rotate", "heartbeats")).out()).contains("no rotation is in progress");
         }
         good(run("security", "rotate", "heartbeats", "prepare"));
     }
 
     @Test
-    void renewalIsForWhatIsDue() throws IOException {
+    void renewsOnlyDueCertificatesUnlessForced() throws IOException {
         Path certificate = fleet.resolve("kafka-b1/tls.crt");
         String before = Files.readString(certificate);
 
-        assertThat(good(run("security", "renew")).out()).contains("nothing is due");
+        assertThat(good(run("security", "renew")).out()).contains("no certificates are due for renewal");
         assertThat(Files.readString(certificate)).isEqualTo(before);
-        assertThat(good(run("security", "renew", "kafka-b1", "--now")).out()).contains("have kafka-b1 read it");
+        assertThat(good(run("security", "renew", "kafka-b1", "--now")).out()).contains("Load the new certificate on kafka-b1");
         assertThat(Files.readString(certificate)).isNotEqualTo(before);
         assertThat(Files.readString(fleet.resolve("kafka-b1/keystore.pem"))).contains(Files.readString(certificate));
-        refused(run("security", "renew", "kafka-9"), "there is no kafka-9 in");
+        refused(run("security", "renew", "kafka-9"), "no credentials named kafka-9 in");
         assertThat(good(run("security", "renew", "--readmit", "2h")).out())
-                .contains("parts whose certificate has ended get a new one when they ask, until");
+                .contains("allow components to renew expired certificates until");
 
         refused(
                 run(
@@ -436,9 +437,9 @@ class SecurityTest {
                         "--now",
                         "--folder",
                         fleet.resolve("person-admin").toString()),
-                "is renewed on the authority's host alone: run `pgbaton security issue 'person/admin/admin/*'");
+                "can be renewed only on the CA host: run `pgbaton security issue 'person/admin/admin/*'");
 
-        // a broker's host has its own folder only, and asks the failover service
+        // A broker host has only its own credentials, so it renews through the failover service.
         try (EnrolmentService _ = service()) {
             String renewed = Files.readString(certificate);
             good(run(
@@ -452,7 +453,7 @@ class SecurityTest {
     }
 
     @Test
-    void kafkaIsToldInItsOwnWords() throws IOException {
+    void printsKafkaSettingsAndAclCommands() throws IOException {
         assertThat(good(run("security", "kafka", "--bus", "b1:9093")).out())
                 .contains(
                         "super.users=User:server;User:admin\n",
@@ -463,15 +464,15 @@ class SecurityTest {
                         .out())
                 .contains("User:notifier --topic alerts --operation Write", "--topic pages --operation Write");
         for (String name : List.of("pgbaton.decisions", "*", "a b")) {
-            refused(run("security", "kafka", "--notifier-topic", name), "the name of a topic of yours is expected");
+            refused(run("security", "kafka", "--notifier-topic", name), "is invalid: use only A-Z");
         }
         assertThat(Files.readString(fleet.resolve("person-admin/kafka.properties")))
                 .contains("keystore.pem");
-        refused(run("security", "kafka", "--apply"), "--apply needs --bus");
+        refused(run("security", "kafka", "--apply"), "--apply requires --bus");
     }
 
     @Test
-    void withoutAnAuthorityItIsSaidWhatMakesOne() {
-        refused(run("security", "status", "--folder", "/nonexistent"), "`pgbaton security init` makes one");
+    void missingCaSuggestsInit() {
+        refused(run("security", "status", "--folder", "/nonexistent"), "run `pgbaton security init` to create a CA");
     }
 }

@@ -28,7 +28,7 @@ class StandbyCloneTest {
 
     private static RequestStatus status(RequestStatus.State state) {
         return new RequestStatus(
-                new RequestId("r-1"), Fleet.ORDERS, state, List.of(new RequestStatus.Step(Fleet.NOON, "alice asked")));
+                new RequestId("r-1"), Fleet.ORDERS, state, List.of(new RequestStatus.Step(Fleet.NOON, "requested by alice")));
     }
 
     private static RequestStatus copied(long megabytes) {
@@ -58,7 +58,7 @@ class StandbyCloneTest {
     }
 
     @Test
-    void aTerminalGetsABarThatIsDrawnOver() {
+    void redrawsProgressBarOnTerminal() {
         Run run = clone(new Terminal(100, false));
 
         assertThat(run.out())
@@ -69,7 +69,7 @@ class StandbyCloneTest {
     }
 
     @Test
-    void aFileGetsALineEveryTenthPercent() {
+    void printsLineEveryTenPercentToFile() {
         Run run = clone(Terminal.plain());
 
         assertThat(run.out().lines().filter(line -> line.startsWith("cloning: ")))
@@ -79,7 +79,7 @@ class StandbyCloneTest {
     }
 
     @Test
-    void theToolGoesWithTheRequest() {
+    void sendsCloneToolInRequest() {
         failover.answering("/api/v1/clusters/orders/requests", status(RequestStatus.State.DONE));
 
         assertThat(clone("--from", "barman").code()).isEqualTo(ExitCode.SUCCESS);
@@ -89,16 +89,16 @@ class StandbyCloneTest {
     }
 
     @Test
-    void aToolThatIsNoneIsRefused() {
-        assertThat(clone("--from", "tape").err()).contains("--from tape: it is pg_basebackup, pgbackrest or barman");
+    void rejectsInvalidCloneTool() {
+        assertThat(clone("--from", "tape").err()).contains("--from tape: expected pg_basebackup, pgbackrest or barman");
         Run both = clone("--without-barman", "--from", "pgbackrest");
         assertThat(both.code()).isEqualTo(ExitCode.BAD_CONFIG);
-        assertThat(both.err()).contains("--without-barman and --from pgbackrest contradict each other");
+        assertThat(both.err()).contains("--without-barman and --from pgbackrest cannot be used together");
         assertThat(failover.asked()).isEmpty();
     }
 
     @Test
-    void howItIsToBeMadeGoesWithTheRequest() {
+    void sendsCloneOptionsInRequest() {
         failover.answering("/api/v1/clusters/orders/requests", status(RequestStatus.State.DONE));
 
         Run run = clone("--upstream-node-id", "2", "-c", "--verify-backup", "--copy-external-config-files=pgdata");
@@ -109,11 +109,11 @@ class StandbyCloneTest {
     }
 
     @Test
-    void configurationFilesGoToOneOfTwoPlaces() {
+    void rejectsInvalidConfigFileDestination() {
         Run run = clone("--copy-external-config-files=elsewhere");
 
         assertThat(run.code()).isEqualTo(ExitCode.BAD_CONFIG);
-        assertThat(run.err()).isEqualTo("pgbaton: --copy-external-config-files elsewhere: it is samepath or pgdata\n");
+        assertThat(run.err()).isEqualTo("pgbaton: --copy-external-config-files elsewhere: expected samepath or pgdata\n");
     }
 
     private Run clone(String... options) {

@@ -47,7 +47,7 @@ class StandbySwitchoverTest {
     }
 
     @Test
-    void eachStepIsShownOnceWithItsTimeAndTheEndIsSaid() {
+    void printsEachStepOnceAndThenResult() {
         failover.answering(VIEW, Fleet.view(1, 7), Fleet.view(2, 8))
                 .answering(REQUESTS, status(State.RUNNING, "asked"))
                 .answering(
@@ -71,7 +71,7 @@ class StandbySwitchoverTest {
     }
 
     @Test
-    void withoutATargetItIsTheNodeOfTheConfigurationFile(@TempDir Path directory) throws Exception {
+    void defaultsToNodeFromConfigurationFile(@TempDir Path directory) throws Exception {
         Path conf = Files.writeString(directory.resolve("agent.conf"), "cluster=orders\nnode_id = 2\n");
         failover.answering(VIEW, Fleet.view(1, 7)).answering(REQUESTS, status(State.REFUSED, "no"));
 
@@ -81,7 +81,7 @@ class StandbySwitchoverTest {
     }
 
     @Test
-    void withoutAnyNodeTheServiceChooses() {
+    void serviceChoosesTargetIfNoNodeIsSpecified() {
         failover.answering(VIEW, Fleet.view(1, 7)).answering(REQUESTS, status(State.REFUSED, "no"));
 
         Run run = switchover();
@@ -91,7 +91,7 @@ class StandbySwitchoverTest {
     }
 
     @Test
-    void aRefusalEndsWith18AndItsReason() {
+    void refusalExitsWith18AndReason() {
         failover.answering(VIEW, Fleet.view(1, 7))
                 .answering(REQUESTS, status(State.REFUSED, "orders-2 is 3 GB behind"));
 
@@ -103,20 +103,20 @@ class StandbySwitchoverTest {
     }
 
     @Test
-    void aFailureBeforeThePromotionEndsWith18() {
+    void failureBeforePromotionExitsWith18() {
         failover.answering(VIEW, Fleet.view(1, 7))
                 .answering(REQUESTS, status(State.FAILED, "orders-1 did not stop within 60 s"));
 
         Run run = switchover("--quiet");
 
         assertThat(run.err())
-                .isEqualTo("pgbaton: switchover failed, the primary is orders-1 as before: "
+                .isEqualTo("pgbaton: switchover failed, the primary is still orders-1: "
                         + "orders-1 did not stop within 60 s\n");
         assertThat(run.code()).isEqualTo(ExitCode.SWITCHOVER_FAIL);
     }
 
     @Test
-    void aFailureAfterThePromotionEndsWith22() {
+    void failureAfterPromotionExitsWith22() {
         failover.answering(VIEW, Fleet.view(1, 7), Fleet.view(2, 8))
                 .answering(REQUESTS, status(State.FAILED, "orders-1 did not rejoin"));
 
@@ -128,19 +128,19 @@ class StandbySwitchoverTest {
     }
 
     @Test
-    void patienceEndsWhileTheRequestGoesOn() {
+    void reportsRunningRequestAfterTimeout() {
         failover.answering(VIEW, Fleet.view(1, 7)).answering(REQUESTS, status(State.RUNNING, "asked"));
 
         Run run = switchover("--wait", "0");
 
         assertThat(run.err())
-                .contains("switchover is still going on after")
-                .contains("the primary is orders-1: follow it with pgbaton cluster show orders\n");
+                .contains("switchover is still running after")
+                .contains("the primary is orders-1: follow its progress with pgbaton cluster show orders\n");
         assertThat(run.code()).isEqualTo(ExitCode.SWITCHOVER_FAIL);
     }
 
     @Test
-    void aDryRunSaysWhatWouldHappenAndChangesNothing() {
+    void dryRunPrintsPlan() {
         failover.answering(VIEW, Fleet.view(1, 7)).answering(REQUESTS, status(State.DONE, "would stop orders-1"));
 
         Run run = switchover("--dry-run", "--to", "2");
@@ -151,7 +151,7 @@ class StandbySwitchoverTest {
     }
 
     @Test
-    void aDryRunThatWouldBeRefusedEndsWith18() {
+    void refusedDryRunExitsWith18() {
         failover.answering(VIEW, Fleet.view(1, 7)).answering(REQUESTS, status(State.REFUSED, "no standby is attached"));
 
         Run run = switchover("--dry-run");
@@ -161,18 +161,18 @@ class StandbySwitchoverTest {
     }
 
     @Test
-    void anUnknownTargetNamesTheNodesThereAre() {
+    void unknownTargetListsKnownNodes() {
         failover.answering(VIEW, Fleet.view(1, 7));
 
         Run run = switchover("--to", "orders-9");
 
         assertThat(run.err())
-                .isEqualTo("pgbaton: cluster orders has no node \"orders-9\": it has orders-1 (1), orders-2 (2)\n");
+                .isEqualTo("pgbaton: cluster orders has no node \"orders-9\"; known nodes: orders-1 (1), orders-2 (2)\n");
         assertThat(run.code()).isEqualTo(ExitCode.BAD_CONFIG);
     }
 
     @Test
-    void jsonIsTheRequestsRecordAndNothingElse() {
+    void jsonPrintsOnlyRequestStatus() {
         RequestStatus done = status(State.DONE, "asked", "orders-2 is primary");
         failover.answering(VIEW, Fleet.view(1, 7), Fleet.view(2, 8)).answering(REQUESTS, done);
 
@@ -183,10 +183,10 @@ class StandbySwitchoverTest {
     }
 
     @Test
-    void aServiceThatComesBackIsWaitedFor() {
+    void keepsWaitingWhileServiceRestarts() {
         failover.answering(VIEW, Fleet.view(1, 7), Fleet.view(2, 8))
                 .answering(REQUESTS, status(State.RUNNING, "asked"))
-                .refusing(REQUEST, 503, "reading the logs")
+                .refusing(REQUEST, 503, "loading state")
                 .refusing(REQUEST, 404, "no such request")
                 .answering(REQUEST, status(State.DONE, "asked", "orders-2 is primary"));
 
@@ -194,12 +194,12 @@ class StandbySwitchoverTest {
 
         assertThat(run.err())
                 .contains(
-                        "(reading the logs): start it, or say where it is with --failover-url " + "(still waiting)\n");
+                        "(loading state): start it, or specify its address with --failover-url (still waiting)\n");
         assertThat(run.code()).isEqualTo(ExitCode.SUCCESS);
     }
 
     @Test
-    void theSecondAddressIsTriedWhenTheFirstDoesNotAnswer() {
+    void triesSecondAddressIfFirstIsUnreachable() {
         failover.answering(VIEW, Fleet.view(1, 7)).answering(REQUESTS, status(State.REFUSED, "no"));
         Map<String, String> environment = Map.of("PGBATON_FAILOVER_URL", "http://127.0.0.1:1, " + failover.url() + "/");
 

@@ -32,7 +32,7 @@ class WatchTest {
     }
 
     @Test
-    void aClusterIsDrawnWithItsIssuesAndItsLastEvents() {
+    void showsIssuesAndRecentEvents() {
         monitor.answering("/api/v1/clusters/orders", Fleet.healthyOrders(), Fleet.ordersWithALostStandby())
                 .answering("/api/v1/events", List.of(Fleet.event("server_up", null, true, "it is up")));
 
@@ -44,24 +44,24 @@ class WatchTest {
                         "it is up",
                         "orders  degraded, term 7",
                         "? unreachable orders-3",
-                        "  - orders-3 has not been heard of for 12 s",
+                        "  - orders-3 has sent no heartbeat for 12 s",
                         "it is up");
         assertThat(run.code()).isEqualTo(ExitCode.SUCCESS);
     }
 
     @Test
-    void onATerminalEachPictureTakesThePlaceOfTheLast() {
+    void redrawsInPlaceOnTerminal() {
         monitor.answering("/api/v1/clusters", List.of(Fleet.billing(), Fleet.healthyOrders()));
 
         Run run = watch(new Terminal(100, false), "fleet", "watch", "--sick", "--count", "1");
 
         assertThat(run.out())
-                .startsWith("\u001b[H1 cluster, 0 ok, 1 not\u001b[K\n")
+                .startsWith("\u001b[H1 cluster, 0 healthy, 1 unhealthy\u001b[K\n")
                 .endsWith("\u001b[J");
     }
 
     @Test
-    void aTerminalThatDoesNotSayHowWideItIsIsATerminal() {
+    void redrawsOnTerminalOfUnknownWidth() {
         monitor.answering("/api/v1/clusters", List.of(Fleet.billing()));
 
         Run run = watch(Terminal.of("0", Map.of("TERM", "xterm")), "fleet", "watch", "--count", "1");
@@ -70,22 +70,22 @@ class WatchTest {
     }
 
     @Test
-    void whatCannotBeLookedAtIsSaidAboveTheLastPictureAndTheFirstLookHasToSucceed() {
+    void showsLaterErrorsAboveLastFrameButFailsOnFirst() {
         monitor.answering("/api/v1/clusters", List.of(Fleet.healthyOrders()))
-                .refusing("/api/v1/clusters", 503, "no news yet");
+                .refusing("/api/v1/clusters", 503, "still starting");
 
         Run later = watch(Terminal.plain(), "fleet", "watch", "--count", "3");
         Run first = watch(Terminal.plain(), "fleet", "watch", "--count", "1");
 
-        assertThat(later.out()).containsSubsequence("1 cluster, 1 ok", "pgbaton: ", "no news yet", "1 cluster, 1 ok");
+        assertThat(later.out()).containsSubsequence("1 cluster, 1 healthy", "pgbaton: ", "still starting", "1 cluster, 1 healthy");
         assertThat(later.out().split("pgbaton: ", -1)).hasSize(3);
         assertThat(later.code()).isEqualTo(ExitCode.SUCCESS);
-        assertThat(first.err()).contains("no news yet");
+        assertThat(first.err()).contains("still starting");
         assertThat(first.code()).isNotEqualTo(ExitCode.SUCCESS);
     }
 
     @Test
-    void itEndsWhenNobodyReadsItAnyMore() {
+    void exitsWhenOutputIsClosed() {
         monitor.answering("/api/v1/clusters", List.of(Fleet.billing()));
         PrintWriter closed = new PrintWriter(new StringWriter());
         closed.close();
@@ -99,7 +99,7 @@ class WatchTest {
     }
 
     @Test
-    void anIntervalOrCountThatIsNoneIsNamed() {
+    void rejectsZeroCount() {
         assertThat(watch(Terminal.plain(), "fleet", "watch", "--count", "0").err())
                 .contains("--count 0 is out of range");
     }

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Whatever goes wrong is one line on standard error that says what to do.
+/// Tests that every error is one actionable line on stderr.
 class WrongUseTest {
 
     private final RecordedService service = new RecordedService();
@@ -21,24 +21,24 @@ class WrongUseTest {
     }
 
     @Test
-    void aMisspeltVerbIsAnsweredWithTheRightOne() {
+    void suggestsCorrectionForMisspelledVerb() {
         refused(
-                "pgbaton: there is no \"shw\" here, did you mean show? (see pgbaton cluster --help)\n",
+                "pgbaton: unknown command or option \"shw\", did you mean show? (see pgbaton cluster --help)\n",
                 "cluster",
                 "shw");
     }
 
     @Test
-    void anUnknownOptionIsAnsweredWithTheLikeliestAndTheHelp() {
+    void suggestsCorrectionForUnknownOption() {
         refused(
-                "pgbaton: there is no \"--jsno\" here, did you mean --json? (see pgbaton node status --help)\n",
+                "pgbaton: unknown command or option \"--jsno\", did you mean --json? (see pgbaton node status --help)\n",
                 "node",
                 "status",
                 "--jsno");
     }
 
     @Test
-    void contradictingFormatsAreRefused() {
+    void rejectsConflictingFormats() {
         refused(
                 "pgbaton: --csv, --json are mutually exclusive (specify only one) (see pgbaton cluster show --help)\n",
                 "cluster",
@@ -48,9 +48,9 @@ class WrongUseTest {
     }
 
     @Test
-    void aClusterNameThatCannotBeIsRefused() {
+    void rejectsInvalidClusterName() {
         refused(
-                "pgbaton: cluster \"Orders!\" is not a cluster name: use 1 to 63 of a-z, 0-9, _ and -, beginning with a "
+                "pgbaton: invalid cluster name \"Orders!\": use 1 to 63 characters from a-z, 0-9, _ and -, starting with a "
                         + "letter or digit\n",
                 "cluster",
                 "show",
@@ -58,9 +58,9 @@ class WrongUseTest {
     }
 
     @Test
-    void aMissingConfigurationFileIsNamed() {
+    void reportsMissingConfigurationFile() {
         refused(
-                "pgbaton: configuration file /nonexistent/agent.conf does not exist: give another with -f\n",
+                "pgbaton: configuration file /nonexistent/agent.conf does not exist: specify another with -f\n",
                 "-f",
                 "/nonexistent/agent.conf",
                 "cluster",
@@ -68,11 +68,11 @@ class WrongUseTest {
     }
 
     @Test
-    void aWrongNodeNumberInTheFileIsNamedWithItsLine(@TempDir Path directory) throws Exception {
+    void reportsInvalidNodeIdWithLineNumber(@TempDir Path directory) throws Exception {
         Path conf = Files.writeString(directory.resolve("agent.conf"), "# ours\ncluster=orders\nnode_id='one'\n");
 
         refused(
-                "pgbaton: " + conf + ", line 3: node_id \"one\" is no node number: it is a whole number of 1 or more\n",
+                "pgbaton: " + conf + ", line 3: node_id \"one\" is invalid: it must be a positive integer\n",
                 "node",
                 "status",
                 "-f",
@@ -80,17 +80,17 @@ class WrongUseTest {
     }
 
     @Test
-    void aCommandAboutAClusterWantsToKnowWhich() {
+    void requiresCluster() {
         refused(
-                "pgbaton: which cluster? give --cluster NAME, or -f with this node's agent.conf\n",
+                "pgbaton: no cluster specified: use --cluster NAME, or -f with a node's agent.conf\n",
                 "standby",
                 "switchover");
     }
 
     @Test
-    void anAddressWithoutASchemeIsExplained() {
+    void rejectsUrlWithoutScheme() {
         refused(
-                "pgbaton: --monitor-url \"monitor:8742\" is no address: write it as http://host:port or "
+                "pgbaton: --monitor-url \"monitor:8742\" is not a valid URL: use http://host:port or "
                         + "https://host:port\n",
                 "cluster",
                 "show",
@@ -99,7 +99,7 @@ class WrongUseTest {
     }
 
     @Test
-    void anUnknownClusterIsTheServicesOwnSentence() {
+    void printsServiceErrorForUnknownCluster() {
         service.refusing("/api/v1/clusters/nope", 404, "there is no cluster nope: it has never reported");
 
         refused(
@@ -112,41 +112,41 @@ class WrongUseTest {
     }
 
     @Test
-    void aServiceThatIsNotThereEndsWith6AndEveryAddressTried() {
+    void unreachableServiceExitsWith6AndListsAddresses() {
         Run run = Run.of("cluster", "show", "--monitor-url", "http://127.0.0.1:1,http://127.0.0.1:2");
 
         assertThat(run.err())
-                .isEqualTo("pgbaton: no answer from the monitor service at http://127.0.0.1:1 (connection refused), "
-                        + "http://127.0.0.1:2 (connection refused): start it, or say where it is with --monitor-url\n");
+                .isEqualTo("pgbaton: no response from the monitor service at http://127.0.0.1:1 (connection refused), "
+                        + "http://127.0.0.1:2 (connection refused): start it, or specify its address with --monitor-url\n");
         assertThat(run.code()).isEqualTo(ExitCode.CONNECTION);
     }
 
     @Test
-    void somethingElseAtTheAddressEndsWith6() {
+    void unexpectedResponseExitsWith6() {
         service.answering("/api/v1/clusters", Map.of("hello", "world"));
 
         Run run = Run.of("cluster", "show", "--monitor-url", service.url());
 
         assertThat(run.err())
-                .contains("is a pgbaton service of this version there?")
+                .contains("belongs to a pgbaton service of the same version")
                 .hasLineCount(1);
         assertThat(run.code()).isEqualTo(ExitCode.CONNECTION);
     }
 
     @Test
-    void aRecordWithAHoleInItEndsWith6AndOneLine() {
+    void incompleteRecordExitsWith6() {
         service.answering("/api/v1/clusters/orders", Map.of("cluster", "orders"));
 
         Run run = Run.of("cluster", "show", "orders", "--monitor-url", service.url());
 
         assertThat(run.err())
-                .contains("answered no ClusterStatus (", "is a pgbaton service of this version there?")
+                .contains("returned an invalid ClusterStatus (", "belongs to a pgbaton service of the same version")
                 .hasLineCount(1);
         assertThat(run.code()).isEqualTo(ExitCode.CONNECTION);
     }
 
     @Test
-    void nothingAtAllShowsTheHelpOnStandardError() {
+    void printsHelpToStderrWithoutArguments() {
         Run run = Run.of();
 
         assertThat(run.err()).startsWith("Usage: pgbaton [OPTIONS] [COMMAND]").contains("Exit status:");
@@ -155,12 +155,12 @@ class WrongUseTest {
     }
 
     @Test
-    void helpTeachesWithExamplesAndListsTheExitCodes() {
+    void helpListsExamplesAndExitCodes() {
         Run run = Run.of("standby", "switchover", "--help");
 
         assertThat(run.out())
                 .contains("Examples:", "pgbaton standby switchover --cluster orders --to orders-2 --dry-run")
-                .contains("  18   the switchover was refused", "  22   there is a new primary", "  6    ");
+                .contains("  18   Switchover refused", "  22   Switchover incomplete", "  6    ");
         assertThat(run.code()).isEqualTo(ExitCode.SUCCESS);
     }
 

@@ -124,7 +124,7 @@ public final class NodeChecks {
     /// Returns the monitor's issue about commits that are blocked waiting for a synchronous standby.
     private Optional<String> uncommitted() {
         return node.node().equals(cluster.primary())
-                ? issue("Nothing is committed on " + node.profile().name() + ":")
+                ? issue("Commits on " + node.profile().name() + " are blocked:")
                 : Optional.empty();
     }
 

@@ -106,7 +106,7 @@ public final class ClusterEventCommand implements Verb {
                 node(fleet),
                 Optional.ofNullable(kind).map(ClusterEventCommand::wireName),
                 most));
-        events.odd().forEach(odd -> session.progress("an event of " + odd.line()));
+        events.odd().forEach(odd -> session.progress("skipped an event of " + odd.line()));
         print(new EventRows(fleet, session.screen().times()), events.all());
         return events.odd().isEmpty() ? ExitCode.SUCCESS : ExitCode.ISSUES_FOUND;
     }

@@ -168,6 +168,6 @@ public final class SecurityStatusCommand implements Verb {
         standing.tokens()
                 .forEach(holder -> out.println("access token " + holder.serial() + ": " + holder.person() + ", "
                         + holder.role() + " of " + holder.clusters() + ", expires " + times.second(holder.until())));
-        standing.rotations().forEach((key, stands) -> out.println("rotation in progress: " + key + ", " + stands));
+        standing.rotations().forEach((key, stands) -> out.println("rotation in progress (" + key + "): " + stands));
     }
 }

@@ -101,7 +101,7 @@ public final class TokenCreateCommand implements Verb {
         if (created.token() != null) {
             session.screen().out().println(created.token());
         }
-        session.progress((options.isDryRun() ? "dry run: " : "") + person + " is " + created.role() + " of "
+        session.progress((options.isDryRun() ? "dry run: " : "") + person + " has the " + created.role() + " role on clusters "
                 + created.clusters() + " until " + session.screen().times().second(created.until()));
         return ExitCode.SUCCESS;
     }

@@ -16,13 +16,13 @@ class AmountsTest {
         "10737418240, 10 GB",
         "9223372036854775807, 8192 PB"
     })
-    void sizesAreWrittenAsPgSizePrettyDoes(long bytes, String text) {
+    void formatsSizesLikePgSizePretty(long bytes, String text) {
         assertThat(Amounts.bytes(bytes)).isEqualTo(text);
     }
 
     @ParameterizedTest
     @CsvSource({"0, 0 ms", "999, 999 ms", "1250, 1.2 s", "61000, 1 min 1 s", "7260000, 2 h 1 min"})
-    void durationsAreInTheUnitAPersonWouldSay(long millis, String text) {
+    void formatsDurationsInReadableUnits(long millis, String text) {
         assertThat(Amounts.millis(millis)).isEqualTo(text);
     }
 }

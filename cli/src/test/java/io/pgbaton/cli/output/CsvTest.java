@@ -7,13 +7,13 @@ import org.junit.jupiter.api.Test;
 class CsvTest {
 
     @Test
-    void onlyWhatHasToBeIsQuoted() {
+    void quotesOnlyWhereNecessary() {
         assertThat(Csv.line(2, "orders-2", "a,b", "say \"no\"", "", "two\nlines"))
                 .isEqualTo("2,orders-2,\"a,b\",\"say \"\"no\"\"\",,\"two\nlines\"");
     }
 
     @Test
-    void orEveryFieldIs() {
+    void quotedLineQuotesEveryField() {
         assertThat(Csv.quotedLine("Node \"n1\"", 1)).isEqualTo("\"Node \"\"n1\"\"\",\"1\"");
     }
 }

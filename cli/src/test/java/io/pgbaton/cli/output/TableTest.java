@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class TableTest {
 
     @Test
-    void wideLettersDoNotMoveTheColumnsAfterThem() {
+    void alignsColumnsAfterWideCharacters() {
         assertThat(printed(Terminal.plain())).isEqualTo("""
                  Reason   | By
                 ----------+-------
@@ -20,7 +20,7 @@ class TableTest {
     }
 
     @Test
-    void noLetterIsCutInTwo() {
+    void truncatesWithoutSplittingCharacters() {
         assertThat(new Terminal(4, false).line(Colour.NONE, "ab🚧cd")).isEqualTo("ab…");
         assertThat(new Terminal(5, false).line(Colour.NONE, "ab🚧cd")).isEqualTo("ab🚧…");
     }
