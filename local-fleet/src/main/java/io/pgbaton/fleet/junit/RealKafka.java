@@ -10,8 +10,8 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 
-/// Gives parameters of the type [KafkaBroker] the one broker of this test JVM. Tests share it: let each use topics
-/// of its own, or cluster names of its own. A test that kills a broker starts one for itself.
+/// Injects the shared broker of this test JVM into [KafkaBroker] parameters. Each test should use unique topic or
+/// cluster names. A test that kills a broker must start a separate one.
 @Target({ElementType.TYPE, ElementType.METHOD})
 @Retention(RetentionPolicy.RUNTIME)
 @ExtendWith(RealKafka.Resolver.class)

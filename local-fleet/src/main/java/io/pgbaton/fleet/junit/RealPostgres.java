@@ -10,8 +10,8 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 
-/// Gives parameters of the type [PostgresServer] a running server that belongs to the test class alone: initialised
-/// and started when first asked for, killed and removed after the class.
+/// Injects a running server into [PostgresServer] parameters. The server belongs to one test class. It is
+/// initialized and started on first use, and killed and deleted after the class.
 @Target({ElementType.TYPE, ElementType.METHOD})
 @Retention(RetentionPolicy.RUNTIME)
 @ExtendWith(RealPostgres.Resolver.class)
@@ -30,7 +30,7 @@ public @interface RealPostgres {
         public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
             ExtensionContext owner =
                     context.getTestMethod().isPresent() ? context.getParent().orElse(context) : context;
-            // the store closes what can be closed at the end of the class
+            // The store closes its AutoCloseable values after the class.
             return owner.getStore(OURS)
                     .computeIfAbsent(PostgresServer.class, _ -> PostgresServer.running(), PostgresServer.class);
         }

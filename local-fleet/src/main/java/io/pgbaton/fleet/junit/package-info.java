@@ -1,4 +1,4 @@
-/// Real brokers and servers for tests, as JUnit extensions.
+/// JUnit extensions that provide real Kafka brokers and PostgreSQL servers.
 @NullMarked
 package io.pgbaton.fleet.junit;
 

@@ -9,23 +9,23 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/// How a broker's JVM is started.
+/// Prepares the files and the command line of a broker's JVM.
 public record BrokerLaunch(BrokerSettings settings) {
 
-    /// When the broker ends by itself.
+    /// Whether the broker exits with its parent process.
     public enum Ending {
-        /// When the program that started it is gone.
+        /// The broker exits when the process that started it exits.
         WITH_ITS_PARENT,
-        /// Never.
+        /// The broker runs until it is stopped.
         ON_ITS_OWN
     }
 
-    /// As `prepare(classPath, ending)`, with the libraries of this very program.
+    /// Prepares the broker with the class path of this JVM.
     public List<String> prepare(Ending ending) {
         return prepare(System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")), ending);
     }
 
-    /// Writes the broker's files and answers the command line that starts it.
+    /// Writes the broker's files and returns the command line that starts it.
     public List<String> prepare(String classPath, Ending ending) {
         Path folder = Folders.create(settings.folder());
         try {
@@ -34,7 +34,7 @@ public record BrokerLaunch(BrokerSettings settings) {
                 settings.serverProperties().store(file, null);
             }
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot configure a broker in " + folder, e);
+            throw new UncheckedIOException("Cannot configure a broker in " + folder, e);
         }
         List<String> words = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -55,7 +55,7 @@ public record BrokerLaunch(BrokerSettings settings) {
         return List.copyOf(words);
     }
 
-    /// Whether the broker in `folder` has come up since it was last prepared.
+    /// Whether the broker in `directory` has started since it was last prepared.
     public static boolean isReady(Path folder) {
         return Files.exists(ready(folder));
     }

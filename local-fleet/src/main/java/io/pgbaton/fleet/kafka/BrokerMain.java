@@ -15,18 +15,19 @@ import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.metadata.storage.Formatter;
 import org.apache.kafka.server.common.MetadataVersion;
 
-/// The program of a broker's JVM: formats the storage when it is new, then serves until it is told to end.
+/// The entry point of a broker's JVM. Formats new storage, and then runs the broker until it is stopped.
 final class BrokerMain {
 
-    /// The brokers of one cluster must agree on its id; one machine's clusters are told apart by their ports.
+    /// All brokers of a cluster must use the same ID. Clusters on one machine differ only in their ports.
     private static final String CLUSTER_ID = "pgbatonLocalFleet00001";
 
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
-    /// The file that says that the broker serves.
+    /// The file that is created when the broker has started.
     static final String READY = "ready";
 
-    /// As the last argument: end when standard input does, that is when the parent is gone, however it went.
+    /// The optional last argument. It makes the broker exit when standard input closes, which happens whenever the
+    /// parent exits.
     static final String WITH_PARENT = "--with-parent";
 
     private BrokerMain() {}
@@ -50,11 +51,11 @@ final class BrokerMain {
         server.awaitShutdown();
     }
 
-    /// It may still be in the making: until here this program was busy with itself.
+    /// Waits for the keystore, which is generated concurrently with the startup of this JVM.
     private static void awaitKeystore(Properties properties) {
         String keystore = properties.getProperty("ssl.keystore.location");
         if (keystore != null && !Deadline.in(PATIENCE).await(() -> new File(keystore).length() > 0)) {
-            throw new FleetException("there is no " + keystore);
+            throw new FleetException("Keystore not found: " + keystore);
         }
     }
 
@@ -75,10 +76,10 @@ final class BrokerMain {
     private static void haltWithParent() {
         try {
             while (System.in.read() >= 0) {
-                // the parent has nothing to say; only the end counts
+                // Discard the input and wait for the end of the stream.
             }
         } catch (IOException e) {
-            System.err.println("standard input is gone: " + e.getMessage());
+            System.err.println("Failed to read standard input: " + e.getMessage());
         }
         Runtime.getRuntime().halt(0);
     }

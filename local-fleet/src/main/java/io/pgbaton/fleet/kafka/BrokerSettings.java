@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.stream.Collectors;
 
-/// What a broker is started with: its own address, and those of all brokers of its cluster (itself among them). `more`
-/// wins over what `server.properties` says otherwise.
+/// The settings of a broker: its address, the addresses of all brokers of its cluster (including itself), and
+/// `overrides` for `server.properties`.
 public record BrokerSettings(Path folder, Address self, List<Address> all, Map<String, String> more) {
 
     /// Kafka's default replication factor for its internal topics.
@@ -24,7 +24,7 @@ public record BrokerSettings(Path folder, Address self, List<Address> all, Map<S
         all = List.copyOf(all);
         more = Map.copyOf(more);
         if (!all.contains(self)) {
-            throw new IllegalArgumentException("broker " + self.id() + " is not one of its own cluster");
+            throw new IllegalArgumentException("Broker " + self.id() + " is not in the broker list of its cluster");
         }
     }
 

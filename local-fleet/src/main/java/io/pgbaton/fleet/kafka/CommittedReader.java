@@ -17,7 +17,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.StringDeserializer;
 
-/// Reads all partitions of one topic of the bus, and of its transactions those that were committed. Used by one thread.
+/// Reads the committed records of all partitions of one topic. Not thread-safe.
 public final class CommittedReader implements AutoCloseable {
 
     private static final Duration PATIENCE = Duration.ofSeconds(30);
@@ -33,14 +33,14 @@ public final class CommittedReader implements AutoCloseable {
         this.consumer = new KafkaConsumer<>(settings, new StringDeserializer(), new ByteArrayDeserializer());
     }
 
-    /// `kafka` says where the brokers are, and how to log in.
+    /// Opens a reader at the start of `topic`, with the connection and authentication settings in `kafka`.
     public static CommittedReader fromBeginning(Map<String, Object> kafka, Topic topic) {
         CommittedReader reader = new CommittedReader(kafka, topic);
         reader.beginAnew();
         return reader;
     }
 
-    /// What is written from now on.
+    /// Opens a reader at the current end of `topic`.
     public static CommittedReader fromNow(Map<String, Object> kafka, Topic topic) {
         CommittedReader reader = new CommittedReader(kafka, topic);
         List<TopicPartition> partitions = reader.assign();
@@ -49,7 +49,7 @@ public final class CommittedReader implements AutoCloseable {
         return reader;
     }
 
-    /// From the beginning of the topic, which may have been removed and made again.
+    /// Reassigns the partitions and seeks to their start. The topic may have been deleted and re-created.
     public void beginAnew() {
         consumer.seekToBeginning(assign());
     }
@@ -59,7 +59,7 @@ public final class CommittedReader implements AutoCloseable {
                 .map(info -> new TopicPartition(info.topic(), info.partition()))
                 .toList();
         if (partitions.isEmpty()) {
-            throw new FleetException(topic.topicName() + " was not there within " + PATIENCE.toSeconds() + " s");
+            throw new FleetException(topic.topicName() + " did not appear within " + PATIENCE.toSeconds() + " s");
         }
         consumer.assign(partitions);
         return partitions;
@@ -69,17 +69,17 @@ public final class CommittedReader implements AutoCloseable {
         return consumer.poll(patience);
     }
 
-    /// The offset behind the last record of each partition.
+    /// Returns the end offset of each partition.
     public Map<TopicPartition, Long> ends() {
         return consumer.endOffsets(consumer.assignment(), PATIENCE);
     }
 
-    /// Those with `key` up to what is the end now.
+    /// Returns the records with `key` up to the current end.
     public List<ConsumerRecord<String, byte[]>> readToEnd(String key) {
         return readToEnd(Set.of(key));
     }
 
-    /// Those with one of `keys`.
+    /// Returns the records with any of `keys` up to the current end.
     public List<ConsumerRecord<String, byte[]>> readToEnd(Set<String> keys) {
         List<ConsumerRecord<String, byte[]>> records = new ArrayList<>();
         Map<TopicPartition, Long> ends = ends();

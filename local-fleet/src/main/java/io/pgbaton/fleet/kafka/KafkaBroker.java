@@ -12,9 +12,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/// One real KRaft broker in a JVM of its own, so that it can be killed, frozen and started again on the same folder
-/// and port, and so that its libraries and statics never meet those of a test. It ends with the program that
-/// started it, however that ends.
+/// A real KRaft broker in a separate JVM, so that it can be killed, frozen and restarted with the same directory
+/// and port, and so that its libraries and static state are isolated from tests. It always exits with its parent
+/// process.
 public final class KafkaBroker implements AutoCloseable {
 
     private static final Duration START_PATIENCE = Duration.ofSeconds(90);
@@ -28,15 +28,15 @@ public final class KafkaBroker implements AutoCloseable {
         this.settings = settings;
     }
 
-    /// A new broker in `folder` on free ports, started.
+    /// Starts a new broker in `directory` on free ports.
     public static KafkaBroker startIn(Path folder) {
         KafkaBroker broker = new KafkaBroker(BrokerSettings.single(folder, FreePort.next(), FreePort.next()));
         broker.start();
         return broker;
     }
 
-    /// The one broker of this JVM, started when first asked for, gone at its end. Known by a system property and
-    /// not by a static field, because a test framework may load this class more than once.
+    /// Returns the shared broker of this JVM, which is started on first use and removed at exit. It is tracked in a
+    /// system property instead of a static field, because a test framework may load this class more than once.
     public static KafkaBroker shared() {
         synchronized (System.getProperties()) {
             String known = System.getProperty(SHARED);
@@ -58,14 +58,14 @@ public final class KafkaBroker implements AutoCloseable {
         }
     }
 
-    /// One that was started with these settings, by this program or another.
+    /// Attaches to a broker that this or another process started with these settings.
     public static KafkaBroker attached(long pid, BrokerSettings settings) {
         KafkaBroker broker = new KafkaBroker(settings);
         broker.process = ProcessHandle.of(pid);
         return broker;
     }
 
-    /// Starts it, or starts it again on the same folder and port, and waits until it serves.
+    /// Starts or restarts the broker, and waits until it is ready.
     public void start() {
         if (isRunning()) {
             return;
@@ -80,13 +80,13 @@ public final class KafkaBroker implements AutoCloseable {
                     .start()
                     .toHandle());
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot start a broker in " + folder, e);
+            throw new UncheckedIOException("Cannot start a broker in " + folder, e);
         }
         boolean settled = Deadline.in(START_PATIENCE).await(() -> BrokerLaunch.isReady(folder) || !isRunning());
         if (!settled || !isRunning()) {
             kill();
             throw new FleetException(
-                    "the Kafka broker in " + folder + " does not come up:\n" + Folders.lastLinesOf(log, 15));
+                    "The Kafka broker in " + folder + " failed to start:\n" + Folders.lastLinesOf(log, 15));
         }
     }
 
@@ -100,14 +100,14 @@ public final class KafkaBroker implements AutoCloseable {
 
     public long pid() {
         return process.map(ProcessHandle::pid)
-                .orElseThrow(() -> new FleetException("the Kafka broker in " + settings.folder() + " is not running"));
+                .orElseThrow(() -> new FleetException("The Kafka broker in " + settings.folder() + " is not running"));
     }
 
     public boolean isRunning() {
         return process.filter(ProcessHandle::isAlive).isPresent();
     }
 
-    /// SIGKILL: nothing is flushed, nobody is told.
+    /// Sends SIGKILL, so the broker flushes nothing and does not notify its clients.
     public void kill() {
         process.ifPresent(handle -> {
             handle.destroyForcibly();
@@ -115,7 +115,7 @@ public final class KafkaBroker implements AutoCloseable {
         });
     }
 
-    /// A clean shutdown.
+    /// Shuts the broker down cleanly.
     public void stop() {
         process.ifPresent(handle -> {
             handle.destroy();
@@ -123,7 +123,7 @@ public final class KafkaBroker implements AutoCloseable {
         });
     }
 
-    /// SIGSTOP: connections stay open and nothing answers.
+    /// Sends SIGSTOP. Connections stay open but get no response.
     public void pause() {
         Signal.STOP.sendTo(pid());
     }
@@ -132,7 +132,7 @@ public final class KafkaBroker implements AutoCloseable {
         Signal.CONT.sendTo(pid());
     }
 
-    /// Kills it and removes its folder.
+    /// Kills the broker and deletes its directory.
     @Override
     public void close() {
         kill();
@@ -141,7 +141,7 @@ public final class KafkaBroker implements AutoCloseable {
 
     private void awaitEndOf(ProcessHandle handle) {
         if (!Deadline.in(END_PATIENCE).await(() -> !handle.isAlive())) {
-            throw new FleetException("the Kafka broker with pid " + handle.pid() + " does not end");
+            throw new FleetException("The Kafka broker with PID " + handle.pid() + " did not exit");
         }
     }
 }

@@ -9,11 +9,11 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 
-/// TLS for Kafka by the files of a [CredentialsFolder], in Kafka's own settings.
+/// Builds Kafka TLS settings from the files of a [CredentialsFolder].
 public record KafkaTls(CredentialsFolder credentials) {
 
-    /// All of TLS 1.3. Java's first compiler, which is all that brokers and agents here have, knows no instructions for
-    /// AES: with it each message takes five times as long.
+    /// All TLS 1.3 suites, with ChaCha20 first. Brokers and agents here use only the C1 compiler, which has no AES
+    /// intrinsics, so AES takes five times as long per message.
     private static final String QUICK_WITHOUT_HARDWARE =
             "TLS_CHACHA20_POLY1305_SHA256,TLS_AES_256_GCM_SHA384,TLS_AES_128_GCM_SHA256";
 
@@ -21,8 +21,8 @@ public record KafkaTls(CredentialsFolder credentials) {
         return new KafkaTls(new CredentialsFolder(credentials));
     }
 
-    /// What a broker has to have in `server.properties`: who comes without a certificate of this fleet is
-    /// turned away on both its ports, and who comes with one may do what was granted.
+    /// Returns the settings for `server.properties`. Both ports require a client certificate from this fleet's CA,
+    /// and ACLs are enforced.
     public Map<String, String> broker() {
         Map<String, String> settings = new HashMap<>(Map.of(
                 "listener.security.protocol.map",
@@ -42,7 +42,7 @@ public record KafkaTls(CredentialsFolder credentials) {
         return settings;
     }
 
-    /// A client's, which logs in by its certificate.
+    /// Returns the settings of a client that authenticates with its certificate.
     public Map<String, Object> client() {
         try {
             return Map.of(
@@ -59,7 +59,7 @@ public record KafkaTls(CredentialsFolder credentials) {
                     "ssl.truststore.certificates",
                     Files.readString(credentials.authorities()));
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot read the credentials in " + credentials.path(), e);
+            throw new UncheckedIOException("Cannot read the credentials in " + credentials.path(), e);
         }
     }
 }

@@ -20,14 +20,14 @@ import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.NewTopic;
 
-/// Makes the bus's topics, for tests of a part that runs without the failover service.
+/// Creates pgbaton's topics for tests of components that run without the failover service.
 public final class KafkaTopics {
 
     private static final long PATIENCE_SECONDS = 30;
 
     private KafkaTopics() {}
 
-    /// All topics of the bus with the settings the contracts name; those that exist already are left as they are.
+    /// Creates all missing topics with the settings from the contracts.
     public static void createAll(KafkaBroker broker, int partitions) {
         createAll(broker.bootstrapServers(), partitions);
     }
@@ -41,15 +41,15 @@ public final class KafkaTopics {
                     .toList();
             admin.createTopics(missing).all().get(PATIENCE_SECONDS, TimeUnit.SECONDS);
         } catch (ExecutionException | TimeoutException e) {
-            throw new FleetException("cannot create the topics on " + bootstrapServers + ": " + e.getMessage(), e);
+            throw new FleetException("Cannot create the topics on " + bootstrapServers + ": " + e.getMessage(), e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new FleetException("interrupted while creating topics", e);
+            throw new FleetException("Interrupted while creating topics", e);
         }
     }
 
-    /// Adds partitions to the topics there are, as many as it takes to give this cluster's records a new one.
-    /// Returns when the broker knows of them.
+    /// Adds enough partitions to the existing topics that the cluster's key maps to a new one. Returns when the
+    /// broker reports them.
     public static void moveByAddingPartitions(String bootstrapServers, String cluster) {
         try (Admin admin = Admin.create(Map.of(AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG, bootstrapServers))) {
             Map<String, Integer> counts = counts(admin);
@@ -66,10 +66,10 @@ public final class KafkaTopics {
                 Thread.sleep(50);
             }
         } catch (ExecutionException | TimeoutException e) {
-            throw new FleetException("cannot add partitions on " + bootstrapServers + ": " + e.getMessage(), e);
+            throw new FleetException("Cannot add partitions on " + bootstrapServers + ": " + e.getMessage(), e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new FleetException("interrupted while adding partitions", e);
+            throw new FleetException("Interrupted while adding partitions", e);
         }
     }
 

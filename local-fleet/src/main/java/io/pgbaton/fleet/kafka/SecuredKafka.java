@@ -23,8 +23,8 @@ import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourcePatternFilter;
 import org.apache.kafka.common.resource.ResourceType;
 
-/// A broker with a second port that speaks TLS, asks for a login, and lets a user do only what was granted. By its
-/// first port anybody may do anything.
+/// A broker with a second port that requires TLS and SASL authentication and enforces ACLs. Its first port is
+/// unrestricted.
 public final class SecuredKafka implements AutoCloseable {
 
     public static final String PASSWORD = "correct horse";
@@ -41,7 +41,7 @@ public final class SecuredKafka implements AutoCloseable {
         this.certificate = certificate;
     }
 
-    /// Started, and known to `users`, all with the same [#PASSWORD].
+    /// Starts a broker with accounts for `users`, all with the same [#PASSWORD].
     public static SecuredKafka startIn(Path folder, String... users) {
         Path keys = Folders.create(folder.resolve("keys"));
         Path keystore = keys.resolve("broker.p12");
@@ -105,12 +105,12 @@ public final class SecuredKafka implements AutoCloseable {
         return broker;
     }
 
-    /// The port with TLS and login.
+    /// Returns the address of the secured port.
     public String bootstrapServers() {
         return "127.0.0.1:" + port;
     }
 
-    /// What a client has to set, by Kafka's names.
+    /// Returns the Kafka client settings for authenticating as `user`.
     public Map<String, String> login(String user, String password) {
         return Map.of(
                 "security.protocol", "SASL_SSL",
@@ -122,7 +122,7 @@ public final class SecuredKafka implements AutoCloseable {
                 "ssl.truststore.location", certificate.toString());
     }
 
-    /// `name` may end in `*`: all that begin so.
+    /// Grants `operations` on a resource. A `name` that ends in `*` is a prefix pattern.
     public void grant(String user, ResourceType type, String name, AclOperation... operations) {
         boolean all = name.endsWith("*");
         ResourcePattern pattern = new ResourcePattern(
@@ -137,14 +137,14 @@ public final class SecuredKafka implements AutoCloseable {
                 Admin.create(Map.of(AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG, (Object) broker.bootstrapServers()))) {
             admin.createAcls(bindings).all().get();
         } catch (ExecutionException e) {
-            throw new FleetException("cannot grant " + bindings + ": " + e.getMessage(), e);
+            throw new FleetException("Cannot grant " + bindings + ": " + e.getMessage(), e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new FleetException("interrupted while granting", e);
+            throw new FleetException("Interrupted while creating ACLs", e);
         }
     }
 
-    /// Takes all that was granted, also from connections that are open.
+    /// Deletes all ACLs of `user`. This also affects open connections.
     public void revoke(String user) throws ExecutionException, InterruptedException {
         AclBindingFilter all = new AclBindingFilter(
                 ResourcePatternFilter.ANY,

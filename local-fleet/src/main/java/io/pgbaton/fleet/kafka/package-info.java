@@ -1,4 +1,4 @@
-/// Real Kafka brokers, each in a JVM of its own.
+/// Real Kafka brokers, each in a separate JVM, and helpers for their topics.
 @NullMarked
 package io.pgbaton.fleet.kafka;
 

@@ -9,11 +9,11 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// Everything a fleet consists of. All ports follow from the base port, so that two fleets with base ports that
-/// are 1000 apart never meet.
+/// The components of a fleet. All ports derive from the base port, so two fleets whose base ports are 1000 apart
+/// never conflict.
 ///
-/// A `secured` fleet has certificates, signed records, rights on the bus, logins and TLS, as a real one; the
-/// other kind asks nobody who he is.
+/// A `secured` fleet uses certificates, signed records, Kafka ACLs, authentication and TLS, as in production. An
+/// insecure fleet uses none of them.
 public record FleetPlan(
         int basePort,
         int brokers,
@@ -27,24 +27,24 @@ public record FleetPlan(
     public static final int MOST_STANDBYS = 8;
     public static final int MOST_FAILOVER_SERVICES = 3;
 
-    /// What the base port leaves room for above it.
+    /// The number of ports that are reserved from the base port.
     private static final int PORTS = 1_000;
 
     private static final int FIRST_SERVER = 100;
     private static final int FIRST_AGENT = 400;
-    /// Where agents answer one another.
+    /// The offset of the agents' peer ports.
     private static final int FIRST_PEER = 700;
 
     private static final List<String> NAMES = List.of("orders", "billing", "stock", "users");
 
     public FleetPlan {
         clusters = List.copyOf(clusters);
-        require(basePort >= 1024 && basePort <= 65_535 - PORTS, "--base-port is 1024 to " + (65_535 - PORTS));
-        require(brokers == 1 || brokers == 3, "--brokers is 1 or 3: two brokers cannot outvote each other");
+        require(basePort >= 1024 && basePort <= 65_535 - PORTS, "--base-port must be between 1024 and " + (65_535 - PORTS));
+        require(brokers == 1 || brokers == 3, "--brokers must be 1 or 3, because a quorum of two tolerates no failure");
         require(
                 failoverServices >= 1 && failoverServices <= MOST_FAILOVER_SERVICES,
-                "--failover-services is 1 to " + MOST_FAILOVER_SERVICES);
-        require(clusters.size() <= MOST_CLUSTERS, "--clusters is 1 to " + MOST_CLUSTERS);
+                "--failover-services must be between 1 and " + MOST_FAILOVER_SERVICES);
+        require(clusters.size() <= MOST_CLUSTERS, "--clusters must be between 1 and " + MOST_CLUSTERS);
     }
 
     /// The default fleet: `orders` with two standbys and `billing` with one.
@@ -65,8 +65,8 @@ public record FleetPlan(
     }
 
     public static FleetPlan of(int basePort, int brokers, int clusters, int standbys, HostAddresses addresses) {
-        require(clusters >= 1, "--clusters is 1 to " + MOST_CLUSTERS);
-        require(standbys >= 0 && standbys <= MOST_STANDBYS, "--standbys is 0 to " + MOST_STANDBYS);
+        require(clusters >= 1, "--clusters must be between 1 and " + MOST_CLUSTERS);
+        require(standbys >= 0 && standbys <= MOST_STANDBYS, "--standbys must be between 0 and " + MOST_STANDBYS);
         return new FleetPlan(
                 basePort,
                 brokers,
@@ -78,17 +78,17 @@ public record FleetPlan(
                 true);
     }
 
-    /// One broker and nothing else, for whoever comes.
+    /// Returns a plan with only one insecure broker.
     public static FleetPlan broker(int basePort) {
         return new FleetPlan(basePort, 1, 1, List.of(), HostAddresses.LOOPBACK, false);
     }
 
-    /// The same without certificates, logins and TLS.
+    /// Returns a copy without certificates, authentication and TLS.
     public FleetPlan insecure() {
         return new FleetPlan(basePort, brokers, failoverServices, clusters, addresses, false);
     }
 
-    /// The same with one cluster of each topology: three nodes, two nodes and a witness, and a single node.
+    /// Returns a copy with one cluster of each topology: three nodes, two nodes and a witness, and a single node.
     public FleetPlan withEveryTopology() {
         List<ClusterPlan> all = List.of(
                 cluster(basePort, 0, 2, addresses),
@@ -97,7 +97,7 @@ public record FleetPlan(
         return new FleetPlan(basePort, brokers, failoverServices, all, addresses, secured);
     }
 
-    /// The same with `count` failover services.
+    /// Returns a copy with `count` failover services.
     public FleetPlan withFailoverServices(int count) {
         return new FleetPlan(basePort, brokers, count, clusters, addresses, secured);
     }
@@ -129,7 +129,7 @@ public record FleetPlan(
         return clusters.stream().flatMap(cluster -> cluster.nodes().stream()).toList();
     }
 
-    /// Every copy of every service, in the order they are started.
+    /// Returns all service instances in startup order.
     @JsonIgnore
     public List<ServiceInstance> instances() {
         return Stream.of(ServiceKind.values())
@@ -149,7 +149,7 @@ public record FleetPlan(
         return clusters.stream()
                 .filter(cluster -> cluster.name().equals(name))
                 .findFirst()
-                .orElseThrow(() -> new FleetException("there is no cluster " + name + ": this fleet has "
+                .orElseThrow(() -> new FleetException("Unknown cluster " + name + ". This fleet has: "
                         + clusters.stream().map(ClusterPlan::name).collect(Collectors.joining(", "))));
     }
 
@@ -158,11 +158,11 @@ public record FleetPlan(
         return nodes().stream()
                 .filter(node -> text.matches(node.cluster() + "[/-]n?" + node.number()))
                 .findFirst()
-                .orElseThrow(() -> new FleetException("there is no node " + text + ": this fleet has "
+                .orElseThrow(() -> new FleetException("Unknown node " + text + ". This fleet has: "
                         + nodes().stream().map(NodePlan::label).collect(Collectors.joining(", "))));
     }
 
-    /// Where the agent of `node` answers load balancers and people.
+    /// Returns the URL of the HTTP API of the agent of `node`.
     public String agentUrl(NodePlan node) {
         return (secured ? "https://" : "http://") + node.host() + ":" + node.agentPort();
     }
@@ -182,13 +182,13 @@ public record FleetPlan(
                 .collect(Collectors.joining(","));
     }
 
-    /// Whether other hosts could reach what listens.
+    /// Whether the components listen on addresses other than loopback.
     @JsonIgnore
     public boolean isOnNetwork() {
         return !addresses.isLoopback();
     }
 
-    /// The server of the history, which has no agent. It runs on the monitor's host.
+    /// Returns the server of the history database. It has no agent and runs on the monitor's host.
     public NodePlan history() {
         String host = ServiceInstance.first(ServiceKind.MONITOR).host(this);
         return new NodePlan("history", 1, host, new NodePlan.Ports(historyPort(), 0, 0));
@@ -206,7 +206,7 @@ public record FleetPlan(
         return basePort + 26;
     }
 
-    /// Of a PgBouncer, where a bench or a test sets one up.
+    /// Returns the port for a PgBouncer that a benchmark or a test starts.
     public int poolerPort() {
         return basePort + 32;
     }
@@ -233,7 +233,7 @@ public record FleetPlan(
         for (NodePlan node : members()) {
             ports.put(node.postgresPort(), "PostgreSQL of " + node.label());
             ports.put(node.agentPort(), "agent of " + node.label());
-            ports.put(node.ports().peers(), "agent of " + node.label() + " for others");
+            ports.put(node.ports().peers(), "agent of " + node.label() + " (peer port)");
         }
         return ports;
     }

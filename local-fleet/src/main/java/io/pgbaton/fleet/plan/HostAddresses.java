@@ -1,7 +1,7 @@
 package io.pgbaton.fleet.plan;
 
-/// Where the parts of a fleet listen: all on loopback, or each on a host of its own. `network` is the first three
-/// bytes of a /24 network, as in `10.86.0`; empty stands for loopback.
+/// The addresses of a fleet's components: either all on loopback, or one host each. `network` is the first three
+/// octets of a /24 network, such as `10.86.0`, or empty for loopback.
 public record HostAddresses(String network) {
 
     public static final HostAddresses LOOPBACK = new HostAddresses("");
@@ -9,27 +9,26 @@ public record HostAddresses(String network) {
     private static final int FIRST_BROKER = 10;
     private static final int FIRST_NODE = 100;
 
-    /// A part with a host of its own.
     public String broker(int number) {
         return host(FIRST_BROKER + number);
     }
 
-    /// The nodes of ten clusters find room, ten of each.
+    /// The range has room for ten clusters of ten nodes.
     String node(int cluster, int number) {
         return host(FIRST_NODE + 10 * cluster + number);
     }
 
-    /// Any other host, by the last byte of its address.
+    /// Returns the address with the given last octet.
     public String host(int last) {
         return isLoopback() ? "127.0.0.1" : network + "." + last;
     }
 
-    /// What a server listens on: a host of its own has no other address than its own.
+    /// Returns the value for `listen_addresses`. A simulated host has only one address, so it can use the wildcard.
     public String listen() {
         return isLoopback() ? "127.0.0.1" : "*";
     }
 
-    /// From where clients come; on a host of its own they use its address, too.
+    /// Returns the CIDR range of all clients, including those on a server's own host.
     public String clients() {
         return isLoopback() ? "127.0.0.1/32" : network + ".0/24";
     }

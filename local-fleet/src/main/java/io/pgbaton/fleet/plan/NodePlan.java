@@ -3,14 +3,14 @@ package io.pgbaton.fleet.plan;
 /// One server and its agent. `number` is its `node_id` within the cluster, `host` the address of both.
 public record NodePlan(String cluster, int number, String host, Ports ports) {
 
-    /// Where the server listens, its agent for who looks after it, and its agent for others of its cluster.
+    /// The ports of PostgreSQL, of the agent's HTTP API, and of the agent's peer listener.
     public record Ports(int postgres, int agent, int peers) {}
 
     public String name() {
         return "n" + number;
     }
 
-    /// How a person names it: `orders/n1`.
+    /// Returns the name that users see, such as `orders/n1`.
     public String label() {
         return cluster + "/" + name();
     }
@@ -23,7 +23,7 @@ public record NodePlan(String cluster, int number, String host, Ports ports) {
         return ports.agent();
     }
 
-    /// How everybody in the fleet reaches the server, as libpq keywords, without a password.
+    /// Returns the libpq connection string of the server, without a password.
     public String conninfo(String user, String database) {
         return "host=" + host + " port=" + postgresPort() + " user=" + user + " dbname=" + database
                 + " connect_timeout=2";

@@ -1,21 +1,21 @@
 package io.pgbaton.fleet.plan;
 
-/// One running copy of a service. Only the failover service may have several: they share the partitions out.
+/// One instance of a service. Only the failover service may have several, which divide the partitions among them.
 public record ServiceInstance(ServiceKind service, int number) {
 
-    /// Where the ports and addresses of the second, third, ... instance begin.
+    /// The port and address offset of the second and later instances.
     private static final int FURTHER = 50;
 
     public static ServiceInstance first(ServiceKind service) {
         return new ServiceInstance(service, 1);
     }
 
-    /// `failover`, `failover-2`.
+    /// Returns a name such as `failover` or `failover-2`.
     public String name() {
         return number == 1 ? service.program() : service.program() + "-" + number;
     }
 
-    /// What its certificate calls it, beside what it is: `s1`.
+    /// Returns the instance name in its certificate, such as `s1`.
     public String identity() {
         return "s" + number;
     }

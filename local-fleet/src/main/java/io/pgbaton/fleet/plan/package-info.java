@@ -1,4 +1,5 @@
-/// What a fleet consists of and where each part listens; values only.
+/// The description of a fleet: its planned components, addresses and ports, its directory layout and its stored
+/// state.
 @NullMarked
 package io.pgbaton.fleet.plan;
 

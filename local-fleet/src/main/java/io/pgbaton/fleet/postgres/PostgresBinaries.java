@@ -16,34 +16,34 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// The PostgreSQL server programs of this machine.
+/// The PostgreSQL server binaries installed on this machine.
 public record PostgresBinaries(Path folder, int majorVersion) {
 
-    /// The oldest version with everything a failover uses (`pg_rewind`'s own crash recovery among it).
+    /// The oldest version with all features that failover needs, including crash recovery in `pg_rewind`.
     public static final int OLDEST = 13;
 
     private static final Path DEBIAN = Path.of("/usr/lib/postgresql");
     private static final Pattern VERSION = Pattern.compile("\\(PostgreSQL\\) (\\d+)");
 
-    /// From the folder `PG_BINDIR` names, else from the PATH, else the newest of Debian's.
+    /// Finds the binaries in `PG_BINDIR`, then on the PATH, then in the newest Debian installation.
     public static PostgresBinaries find() {
         String chosen = System.getenv("PG_BINDIR");
         if (chosen != null && !chosen.isBlank()) {
             return in(Path.of(chosen))
                     .orElseThrow(() -> new FleetException(
-                            "PG_BINDIR is " + chosen + ", where there are no PostgreSQL server programs >= " + OLDEST));
+                            "PG_BINDIR is " + chosen + ", which has no PostgreSQL server binaries of version >= " + OLDEST));
         }
         return candidates().stream()
                 .map(PostgresBinaries::in)
                 .flatMap(Optional::stream)
                 .findFirst()
                 .orElseThrow(
-                        () -> new FleetException("no PostgreSQL server programs >= " + OLDEST + " found in the PATH or "
-                                + DEBIAN + "/*/bin: install the package postgresql, or set PG_BINDIR"));
+                        () -> new FleetException("No PostgreSQL server binaries of version >= " + OLDEST + " found on the PATH or in "
+                                + DEBIAN + "/*/bin. Install the postgresql package, or set PG_BINDIR."));
     }
 
-    /// What a conninfo needs besides, so that the server has to prove with a certificate of `authorities` who
-    /// it is. For libpq before 15 a certificate is never that of an address, so there its issuer alone counts.
+    /// Returns the conninfo parameters that verify the server's certificate against `caFile`. Before version 15,
+    /// libpq cannot match a certificate to an IP address, so only the issuer is verified.
     public String verifying(Path authorities) {
         return " sslmode=" + (majorVersion >= 15 ? "verify-full" : "verify-ca") + " sslrootcert='" + authorities + "'";
     }
@@ -66,7 +66,7 @@ public record PostgresBinaries(Path folder, int majorVersion) {
                                 .reversed())
                         .forEach(path -> folders.add(path.resolve("bin")));
             } catch (IOException e) {
-                throw new UncheckedIOException("cannot look into " + DEBIAN, e);
+                throw new UncheckedIOException("Cannot list " + DEBIAN, e);
             }
         }
         return folders;

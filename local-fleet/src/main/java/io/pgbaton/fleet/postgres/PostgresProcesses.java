@@ -10,11 +10,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// The processes of one data directory. Each of them works in it (its current directory), which tells them from all
-/// other servers of the machine for certain; a pid file may name a process of somebody else.
+/// The processes of one data directory, identified by their working directory. This is reliable, whereas a PID file
+/// may name an unrelated process.
 public record PostgresProcesses(Path dataDirectory) {
 
-    /// Postmaster and backends, orphaned ones too.
+    /// Returns the postmaster and all backends, including orphaned ones.
     public List<Long> all() {
         try (Stream<Path> processes = Files.list(Path.of("/proc"))) {
             return processes
@@ -28,31 +28,30 @@ public record PostgresProcesses(Path dataDirectory) {
         }
     }
 
-    /// The postmaster, when it is alive.
+    /// Returns the postmaster if it is running.
     public Optional<Long> postmaster() {
         return lockHolder()
                 .filter(this::worksHere)
                 .map(process -> Long.valueOf(process.getFileName().toString()));
     }
 
-    /// The process of a standby that takes the log, by the title that PostgreSQL gives it.
+    /// Returns the WAL receiver of a standby.
     public Optional<Long> receiver() {
         return titled("walreceiver").stream().findFirst();
     }
 
-    /// Those whose title, as `ps` shows it, holds `words`.
+    /// Returns the processes whose title, as shown by `ps`, contains `text`.
     public List<Long> titled(String words) {
         return all().stream().filter(pid -> titleOf(pid).contains(words)).toList();
     }
 
-    /// To everybody at once.
+    /// Sends `signal` to all processes with one command.
     public void signalAll(Signal signal) {
         signal.sendTo(all());
     }
 
-    /// A dead postmaster whose parent has not asked how it ended keeps its process id (a container's first process
-    /// may take seconds to ask), and PostgreSQL takes the lock files of data directory and socket for a living
-    /// server's. Waits until the id is free.
+    /// Waits until a dead postmaster has been reaped. Until then its PID exists, so PostgreSQL treats its lock
+    /// files as in use. The init process of a container may take seconds to reap it.
     void awaitReaped(Duration patience) {
         lockHolder()
                 .filter(process -> !worksHere(process))
@@ -63,7 +62,7 @@ public record PostgresProcesses(Path dataDirectory) {
         try {
             return Files.readString(Path.of("/proc", Long.toString(pid), "cmdline"));
         } catch (IOException _) {
-            // it has ended
+            // The process has exited.
             return "";
         }
     }
@@ -85,7 +84,7 @@ public record PostgresProcesses(Path dataDirectory) {
         }
     }
 
-    /// A zombie has no current directory: it counts as gone.
+    /// A zombie has no working directory, so it is treated as exited.
     private boolean worksHere(Path process) {
         try {
             return Files.readSymbolicLink(process.resolve("cwd")).equals(dataDirectory);

@@ -21,13 +21,14 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/// One real PostgreSQL server: its data directory, port and log in a folder of its own. Every client is trusted;
-/// the superuser and the database are called `postgres`. Ready to be replicated, rewound and killed.
+/// A real PostgreSQL server for tests, with its data directory and server log in a dedicated directory. It uses
+/// `trust` authentication, and the superuser and the database are named `postgres`. It can be replicated, rewound
+/// and killed.
 public final class PostgresServer implements AutoCloseable {
 
     private static final Duration PATIENCE = Duration.ofSeconds(90);
 
-    /// `fsync` is on: what a killed server keeps is part of what is tested.
+    /// `fsync` stays on, because tests check what survives a crash.
     private static final String SETTINGS = """
             listen_addresses = '127.0.0.1'
             wal_level = replica
@@ -55,7 +56,7 @@ public final class PostgresServer implements AutoCloseable {
         this.port = port;
     }
 
-    /// A server that is to live in `folder` on a free port; neither initialised nor started.
+    /// Returns a server in `directory` on a free port. It is neither initialized nor started.
     public static PostgresServer in(Path folder) {
         return in(folder, FreePort.next());
     }
@@ -67,7 +68,7 @@ public final class PostgresServer implements AutoCloseable {
         return new PostgresServer(PostgresBinaries.find(), user, realPathOf(folder), port);
     }
 
-    /// A server in a temporary folder, initialised and started. `close` removes it. `settings` are lines for
+    /// Initializes and starts a server in a temporary directory, which `close` deletes. `settings` are lines for
     /// `postgresql.conf`.
     public static PostgresServer running(String... settings) {
         PostgresServer server = in(Folders.temporary("postgres"));
@@ -81,7 +82,7 @@ public final class PostgresServer implements AutoCloseable {
         }
     }
 
-    /// Fills the data directory; the server is not started. `settings` are lines for `postgresql.conf`.
+    /// Initializes the data directory without starting the server. `settings` are lines for `postgresql.conf`.
     public void initdb(String... settings) {
         data().run(List.of(
                 "initdb",
@@ -100,7 +101,7 @@ public final class PostgresServer implements AutoCloseable {
         try {
             Files.write(dataDirectory().resolve("postgresql.conf"), lines, StandardOpenOption.APPEND);
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot configure " + dataDirectory(), e);
+            throw new UncheckedIOException("Cannot configure " + dataDirectory(), e);
         }
     }
 
@@ -125,8 +126,8 @@ public final class PostgresServer implements AutoCloseable {
         data().start(postgresOptions(), log());
     }
 
-    /// What the server gets on its command line: port and socket folder are not in `postgresql.conf`, so that a
-    /// clone of the data directory can run beside the original.
+    /// Returns the server's command-line options. The port and the socket directory are not in `postgresql.conf`,
+    /// so that a clone can run on the same host as the original.
     public String postgresOptions() {
         return "-p " + port + " -k " + folder;
     }
@@ -135,23 +136,23 @@ public final class PostgresServer implements AutoCloseable {
         data().stop(mode);
     }
 
-    /// SIGKILL to the postmaster alone; its backends notice and end by themselves.
+    /// Sends SIGKILL to the postmaster only. Its backends detect that and exit.
     public void killPostmaster() {
         processes().postmaster().ifPresent(Signal.KILL::sendTo);
     }
 
-    /// SIGKILL to every process of the server, and the wait until all are gone.
+    /// Sends SIGKILL to all processes of the server, and waits until they have exited.
     public void killAll() {
         boolean gone = Deadline.in(PATIENCE).await(() -> {
             processes().signalAll(Signal.KILL);
             return processes().all().isEmpty();
         });
         if (!gone) {
-            throw new FleetException("processes of " + dataDirectory() + " do not end");
+            throw new FleetException("The processes of " + dataDirectory() + " did not exit");
         }
     }
 
-    /// SIGSTOP to every process: connections stay open and nothing answers.
+    /// Sends SIGSTOP to all processes. Connections stay open but get no response.
     public void pause() {
         processes().signalAll(Signal.STOP);
     }
@@ -200,7 +201,7 @@ public final class PostgresServer implements AutoCloseable {
         return "host=127.0.0.1 port=" + port + " user=postgres dbname=postgres connect_timeout=2";
     }
 
-    /// A new, empty database; answers its JDBC URL.
+    /// Creates an empty database and returns its JDBC URL.
     public String createDatabase(String name) {
         execute("CREATE DATABASE " + name);
         return jdbcUrl(name);
@@ -215,7 +216,7 @@ public final class PostgresServer implements AutoCloseable {
         }
     }
 
-    /// The first column of the first row, as text; empty for no row or NULL.
+    /// Returns the first column of the first row as text, or an empty string for no row or NULL.
     public String query(String sql) {
         try (Connection connection = DriverManager.getConnection(jdbcUrl());
                 Statement statement = connection.createStatement();
@@ -227,14 +228,14 @@ public final class PostgresServer implements AutoCloseable {
         }
     }
 
-    /// Kills it and removes its folder.
+    /// Kills the server and deletes its directory.
     @Override
     public void close() {
         killAll();
         Folders.delete(folder);
     }
 
-    /// Runs one of PostgreSQL's programs as the server's user.
+    /// Runs a PostgreSQL executable as the server's OS user.
     public void run(String... words) {
         data().run(List.of(words));
     }
@@ -247,7 +248,7 @@ public final class PostgresServer implements AutoCloseable {
         try {
             return folder.toRealPath();
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot enter " + folder, e);
+            throw new UncheckedIOException("Cannot resolve " + folder, e);
         }
     }
 }

@@ -13,13 +13,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/// A data directory of the sandbox: made here, and started here only when no agent does it.
+/// A data directory of the sandbox. This class initializes it, and starts its server only when no agent does.
 public record SandboxDataDirectory(PostgresBinaries binaries, OsUser user, Path path) {
 
     private static final Duration PATIENCE = Duration.ofSeconds(90);
     private static final Duration REAPING_PATIENCE = Duration.ofSeconds(15);
 
-    /// Whose server it will be; the password lies in a file.
+    /// The superuser's name and the file that holds its password.
     public record Superuser(String name, Path passwordFile) {}
 
     /// `settings` are appended to `postgresql.conf`; `access` becomes `pg_hba.conf`.
@@ -41,16 +41,16 @@ public record SandboxDataDirectory(PostgresBinaries binaries, OsUser user, Path 
             Files.writeString(path.resolve("postgresql.conf"), settings, StandardOpenOption.APPEND);
             Files.writeString(path.resolve("pg_hba.conf"), access);
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot configure " + path, e);
+            throw new UncheckedIOException("Cannot configure " + path, e);
         }
     }
 
-    /// Starts the server as a person would, with `pg_ctl`, and waits until it answers.
+    /// Starts the server with `pg_ctl` and waits until it accepts connections.
     public void start(int port, Path log) {
         start("-p " + port, log);
     }
 
-    /// The same with `options` for the server's command line.
+    /// Starts the server with the given command-line `options`.
     void start(String options, Path log) {
         processes().awaitReaped(REAPING_PATIENCE);
         try {

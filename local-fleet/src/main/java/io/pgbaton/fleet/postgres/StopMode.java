@@ -2,13 +2,13 @@ package io.pgbaton.fleet.postgres;
 
 import java.util.Locale;
 
-/// How `pg_ctl stop` ends a server.
+/// The shutdown modes of `pg_ctl stop`.
 public enum StopMode {
-    /// Waits for its clients to leave.
+    /// Waits for clients to disconnect.
     SMART,
-    /// Disconnects its clients, writes a shutdown checkpoint.
+    /// Disconnects clients and writes a shutdown checkpoint.
     FAST,
-    /// At once, without a checkpoint: the next start recovers.
+    /// Stops without a checkpoint, so the next start runs crash recovery.
     IMMEDIATE;
 
     String option() {

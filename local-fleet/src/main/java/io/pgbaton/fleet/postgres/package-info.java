@@ -1,4 +1,4 @@
-/// Real PostgreSQL servers from the binaries of this machine.
+/// Real PostgreSQL servers that use the binaries installed on this machine.
 @NullMarked
 package io.pgbaton.fleet.postgres;
 

@@ -8,8 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/// A program that goes on after this one has ended: it leads a session of its own, so that a Ctrl-C in the terminal
-/// does not reach it, and writes to a log.
+/// A command whose process outlives this JVM. It runs in a new session, so Ctrl-C in the terminal does not affect
+/// it, and writes its output to a log file.
 public record BackgroundProgram(List<String> words, Map<String, String> environment, Path log) {
 
     public BackgroundProgram {
@@ -28,9 +28,9 @@ public record BackgroundProgram(List<String> words, Map<String, String> environm
         builder.environment().putAll(environment);
         try {
             long pid = builder.start().pid();
-            return ProcessId.of(pid).orElseThrow(() -> new FleetException("cannot start " + words.getFirst()));
+            return ProcessId.of(pid).orElseThrow(() -> new FleetException("Cannot start " + words.getFirst()));
         } catch (IOException e) {
-            throw new FleetException("cannot start " + words.getFirst() + ": " + e.getMessage(), e);
+            throw new FleetException("Cannot start " + words.getFirst() + ": " + e.getMessage(), e);
         }
     }
 }

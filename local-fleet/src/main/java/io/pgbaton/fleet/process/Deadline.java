@@ -8,7 +8,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
-/// An end for every wait, on the monotonic clock.
+/// A deadline on the monotonic clock, with methods that poll until it expires.
 public final class Deadline {
 
     private static final Duration POLL = Duration.ofMillis(20);
@@ -38,13 +38,13 @@ public final class Deadline {
         return Duration.ofNanos(Math.max(0, endNanos - System.nanoTime()));
     }
 
-    /// Whether `condition` came true before the deadline.
+    /// Returns whether `condition` became true before the deadline.
     public boolean await(BooleanSupplier condition) {
         return awaitWhile(() -> true, condition);
     }
 
-    /// Whether `condition` came true before the deadline, and before there was no more `hope`. Once is enough: on a
-    /// busy machine a second look may fail.
+    /// Returns whether `condition` became true before the deadline and while `keepWaiting` was true. A true result
+    /// is not checked again, because a second check may fail on a busy machine.
     public boolean awaitWhile(BooleanSupplier hope, BooleanSupplier condition) {
         while (!condition.getAsBoolean()) {
             if (passed() || !hope.getAsBoolean()) {
@@ -59,7 +59,7 @@ public final class Deadline {
         return true;
     }
 
-    /// What `look` finds first before the deadline.
+    /// Returns the first value that `lookup` finds before the deadline.
     public <T> Optional<T> awaitFound(Supplier<Optional<T>> look) {
         AtomicReference<Optional<T>> found = new AtomicReference<>(Optional.empty());
         await(() -> {

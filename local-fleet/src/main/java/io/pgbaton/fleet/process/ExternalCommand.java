@@ -9,15 +9,15 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/// A program that runs and ends.
+/// Runs an external command to completion.
 public final class ExternalCommand {
 
-    /// `output` is what it wrote to both its outputs.
+    /// The exit status, and the combined standard output and standard error.
     public record Ended(int status, String output) {}
 
     private ExternalCommand() {}
 
-    /// Runs `words` to its end and answers its output; anything but status 0 is an exception that quotes it.
+    /// Runs `command` and returns its output. Throws with the end of the output if the exit status is not 0.
     public static String run(Duration patience, List<String> words) {
         Ended ended = tryToRun(patience, words);
         if (ended.status() != 0) {
@@ -27,10 +27,10 @@ public final class ExternalCommand {
         return ended.output();
     }
 
-    /// Runs `words` to its end, whatever that is; one that is not done in time is killed, which is an exception.
+    /// Runs `command` and returns its result, whatever the exit status. On timeout, kills it and throws.
     public static Ended tryToRun(Duration patience, List<String> words) {
         try {
-            // a file, not a pipe: a server that outlives the command would hold a pipe open
+            // Use a file, because a server that outlives the command would keep a pipe open.
             Path output = Files.createTempFile("pgbaton-command", ".out");
             try {
                 return run(words, output, patience);
@@ -38,7 +38,7 @@ public final class ExternalCommand {
                 Files.deleteIfExists(output);
             }
         } catch (IOException e) {
-            throw new FleetException("cannot run " + nameOf(words) + ": " + e.getMessage(), e);
+            throw new FleetException("Cannot run " + nameOf(words) + ": " + e.getMessage(), e);
         }
     }
 
@@ -51,7 +51,7 @@ public final class ExternalCommand {
         try {
             if (!process.waitFor(patience.toMillis(), TimeUnit.MILLISECONDS)) {
                 process.destroyForcibly();
-                throw new FleetException(nameOf(words) + " was not done after " + patience.toSeconds() + " s");
+                throw new FleetException(nameOf(words) + " timed out after " + patience.toSeconds() + " s");
             }
         } catch (InterruptedException e) {
             process.destroyForcibly();
@@ -61,7 +61,7 @@ public final class ExternalCommand {
         return new Ended(process.exitValue(), Files.readString(output, StandardCharsets.UTF_8));
     }
 
-    /// The program proper, without the `setpriv … --` in front of it.
+    /// Returns the executable's name, skipping a `setpriv … --` prefix.
     private static String nameOf(List<String> words) {
         int separator = words.lastIndexOf("--");
         String program = words.get(separator + 1 < words.size() ? separator + 1 : 0);

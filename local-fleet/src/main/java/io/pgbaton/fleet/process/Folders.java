@@ -12,19 +12,19 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Folders that hold a fleet's data.
+/// Creates and deletes the directories that hold a fleet's data.
 public final class Folders {
 
     private Folders() {}
 
-    /// A new folder below the temporary one that every user can enter: another one may run the server in it.
+    /// Creates a temporary directory that all users can enter, because the server may run as another user.
     public static Path temporary(String name) {
         try {
             Path folder = Files.createTempDirectory("pgbaton-" + name + "-");
             Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxr-xr-x"));
             return folder;
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot make a temporary folder", e);
+            throw new UncheckedIOException("Cannot create a temporary directory", e);
         }
     }
 
@@ -32,11 +32,12 @@ public final class Folders {
         try {
             return Files.createDirectories(folder);
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot make the folder " + folder, e);
+            throw new UncheckedIOException("Cannot create directory " + folder, e);
         }
     }
 
-    /// Removes `folder` and all in it. What goes away meanwhile (a dying server's files) is no error.
+    /// Recursively deletes `directory`. Tolerates files that disappear meanwhile, such as those of an exiting
+    /// server.
     public static void delete(Path folder) {
         if (!Files.exists(folder)) {
             return;
@@ -44,11 +45,11 @@ public final class Folders {
         try {
             Files.walkFileTree(folder, new Removal());
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot remove " + folder, e);
+            throw new UncheckedIOException("Cannot delete " + folder, e);
         }
     }
 
-    /// The end of a log, for an error message.
+    /// Returns the last lines of a log file for an error message.
     public static String lastLinesOf(Path log, int count) {
         try {
             List<String> lines = Files.readAllLines(log);

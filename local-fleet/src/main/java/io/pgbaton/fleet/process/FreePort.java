@@ -9,10 +9,10 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 
-/// Ports of 127.0.0.1 that nobody listens on. They lie below the ports that Linux gives to outgoing connections
-/// (32768 and above), so none is lost to one between the choice and its use; chosen at random, so that several
-/// builds on one machine rarely meet. Two processes that test one module have a half each: a server that a test has
-/// killed still needs its own.
+/// Finds unused ports on 127.0.0.1. They are below Linux's ephemeral range (32768 and above), so an outgoing
+/// connection cannot take one before it is used. They are random, so concurrent builds rarely conflict. Each of the
+/// two test processes of a module uses half of the range, because a server that a test has killed still needs its
+/// port.
 public final class FreePort {
 
     private static final int FIRST = 18_000;
@@ -21,13 +21,12 @@ public final class FreePort {
     private static final int PROCESSES = 2;
     private static final int SHARE = (LAST + 1 - FIRST) / PROCESSES;
     private static final int OWN_FIRST = FIRST + Integer.getInteger("pgbaton.test.process", 1) % PROCESSES * SHARE;
-    /// As many as a whole fleet may take.
     private static final int THOUSAND = 1_000;
     private static final Set<Integer> GIVEN = ConcurrentHashMap.newKeySet();
 
     private FreePort() {}
 
-    /// A free port that this program has not been given before.
+    /// Returns a free port that this JVM has not been given before.
     public static int next() {
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
             int port = OWN_FIRST + ThreadLocalRandom.current().nextInt(SHARE);
@@ -35,17 +34,17 @@ public final class FreePort {
                 return port;
             }
         }
-        throw new FleetException("no free port found between " + FIRST + " and " + LAST);
+        throw new FleetException("No free port found between " + FIRST + " and " + LAST);
     }
 
-    /// The first of a thousand ports for a fleet; nobody holds that one.
+    /// Returns the base of a range of 1000 ports for a fleet. Only the base port is checked.
     public static int nextThousand() {
         for (int port = OWN_FIRST; port < OWN_FIRST + SHARE; port += THOUSAND) {
             if (isFree(port)) {
                 return port;
             }
         }
-        throw new FleetException("every thousandth port from " + OWN_FIRST + " on is taken: stop another fleet");
+        throw new FleetException("All fleet port ranges from " + OWN_FIRST + " are in use. Stop another fleet.");
     }
 
     public static boolean isFree(int port) {

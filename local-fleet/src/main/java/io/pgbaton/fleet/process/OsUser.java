@@ -6,16 +6,17 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The operating-system user that servers run as. PostgreSQL refuses root; so root runs it, and everything beside
-/// it, as somebody else. `entrance` stands before every command that starts something: where it is to run.
+/// The OS user that servers run as. PostgreSQL refuses to run as root, so root runs it and the other components as
+/// an unprivileged user. `commandPrefix` precedes every command and selects the host on which it runs.
 public record OsUser(String name, String group, boolean switchTo, String home, List<String> entrance) {
 
-    /// As the unit's `LimitNICE` allows it: a guard may start its agent ahead of the server.
+    /// The equivalent of the systemd unit's `LimitNICE`, which lets a guard give its agent a higher priority than
+    /// the server.
     private static final List<String> MAY_BE_AHEAD = List.of("--inh-caps=+sys_nice", "--ambient-caps=+sys_nice");
 
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
-    /// Whoever runs this program; when that is root, `postgres`, or `nobody` where there is none.
+    /// Returns the current user. For root, returns `postgres`, or `nobody` if that user does not exist.
     public static OsUser forServers() {
         String current = id("-un");
         if (!id("-u").equals("0")) {
@@ -29,17 +30,16 @@ public record OsUser(String name, String group, boolean switchTo, String home, L
         entrance = List.copyOf(entrance);
     }
 
-    /// The same user on a host of its own.
+    /// Returns the same user on a simulated host.
     public OsUser entering(List<String> host) {
         return new OsUser(name, group, switchTo, home, host);
     }
 
-    /// `words` as a command line that runs as this user. The process keeps its id: nothing stays in between.
+    /// Returns a command line that runs `arguments` as this user. It execs the command, so the PID does not change.
     public List<String> command(List<String> words) {
         List<String> command = new ArrayList<>(entrance);
         if (switchTo) {
-            // libpq looks there for certificates, and takes what it may not look at for a reason to do without
-            // TLS
+            // libpq looks for certificates in HOME, and falls back to plaintext if it cannot read that directory.
             command.addAll(List.of("env", "HOME=" + home));
             command.addAll(List.of("setpriv", "--reuid=" + name, "--regid=" + group, "--init-groups"));
             command.addAll(Ahead.ALLOWED ? MAY_BE_AHEAD : List.of());
@@ -49,14 +49,14 @@ public record OsUser(String name, String group, boolean switchTo, String home, L
         return List.copyOf(command);
     }
 
-    /// Makes `path` and all below it this user's.
+    /// Recursively changes the owner of `path` to this user.
     public void own(Path path) {
         if (switchTo) {
             ExternalCommand.run(PATIENCE, List.of("chown", "-R", name + ":" + group, path.toString()));
         }
     }
 
-    /// Whether this user can enter the folder `path`.
+    /// Whether this user has execute permission on `path`.
     public boolean reaches(Path path) {
         return ExternalCommand.tryToRun(PATIENCE, command(List.of("test", "-x", path.toString())))
                         .status()
@@ -79,12 +79,12 @@ public record OsUser(String name, String group, boolean switchTo, String home, L
         words.addAll(List.of(options));
         ExternalCommand.Ended ended = ExternalCommand.tryToRun(PATIENCE, words);
         if (ended.status() != 0) {
-            throw new FleetException("cannot find out who runs this: " + ended.output());
+            throw new FleetException("Cannot determine the current user: " + ended.output());
         }
         return ended.output().strip();
     }
 
-    /// Whether this host lets root give that away: a container may not.
+    /// Whether root can pass on CAP_SYS_NICE. A container may not allow it.
     private static final class Ahead {
 
         private static final boolean ALLOWED = isAllowed();

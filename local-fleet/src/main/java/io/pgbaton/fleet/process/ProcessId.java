@@ -7,16 +7,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// One process for certain: a process id may be given to another one later, together with its start time (in ticks
-/// since boot, from `/proc`) it is not.
+/// Identifies a process uniquely. A PID can be reused, but not together with the start time (in ticks since boot,
+/// from `/proc`).
 public record ProcessId(long pid, long startTicks) {
 
-    /// The process that has this id now.
+    /// Returns the process that currently has this PID.
     public static Optional<ProcessId> of(long pid) {
         return statOf(pid).map(stat -> new ProcessId(pid, stat.startTicks()));
     }
 
-    /// The living process that `file` names, as "pid start".
+    /// Returns the process that `file` identifies as "pid start", if it is running.
     public static Optional<ProcessId> in(Path file) {
         try {
             String[] words = Files.readString(file).strip().split(" ", -1);
@@ -27,15 +27,15 @@ public record ProcessId(long pid, long startTicks) {
         }
     }
 
-    /// A zombie counts as dead: it holds nothing but its number.
+    /// Whether the process is running. A zombie is treated as dead.
     public boolean isAlive() {
         return statOf(pid)
                 .filter(stat -> stat.startTicks() == startTicks && !stat.state().equals("Z"))
                 .isPresent();
     }
 
-    /// Every process of the session that this one leads: it and all it has started, but for those that have made a
-    /// session of their own.
+    /// Returns all processes in the session that this process leads. That excludes descendants that created a new
+    /// session.
     public List<Long> session() {
         try (Stream<Path> processes = Files.list(Path.of("/proc"))) {
             return processes
@@ -61,7 +61,7 @@ public record ProcessId(long pid, long startTicks) {
     private static Optional<Stat> statOf(long pid) {
         try {
             String stat = Files.readString(Path.of("/proc", Long.toString(pid), "stat"));
-            // the second field is the program's name in parentheses, which may hold anything
+            // The second field is the command name in parentheses, and may contain any character.
             String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
             return Optional.of(new Stat(fields[0], Long.parseLong(fields[3]), Long.parseLong(fields[19])));
         } catch (IOException e) {

@@ -5,10 +5,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/// What a process has used so far, and holds now.
+/// The accumulated CPU time and the current resident memory of a process.
 public record ProcessUsage(double cpuSeconds, double residentMib) {
 
-    /// Linux counts processor time for programs in hundredths of a second on every architecture.
+    /// Linux reports CPU time in hundredths of a second on every architecture.
     private static final double TICKS_PER_SECOND = 100;
 
     public static ProcessUsage of(ProcessId process) {
@@ -24,7 +24,7 @@ public record ProcessUsage(double cpuSeconds, double residentMib) {
                     .orElse(0);
             return new ProcessUsage(cpu, kib / 1024);
         } catch (IOException e) {
-            throw new FleetException("process " + process.pid() + " has ended", e);
+            throw new FleetException("Process " + process.pid() + " has exited", e);
         }
     }
 }

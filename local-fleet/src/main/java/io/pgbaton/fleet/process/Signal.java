@@ -3,7 +3,7 @@ package io.pgbaton.fleet.process;
 import java.time.Duration;
 import java.util.List;
 
-/// What a process can be sent.
+/// The signals that can be sent to a process.
 public enum Signal {
     TERM,
     HUP,
@@ -12,13 +12,13 @@ public enum Signal {
     STOP,
     CONT;
 
-    /// To one process; nothing happens when it is gone already.
+    /// Sends the signal to one process. Does nothing if the process has exited.
     public void sendTo(long pid) {
-        // the shell's own kill: no package is needed for it
+        // Use the shell's built-in kill, which requires no package.
         ExternalCommand.tryToRun(Duration.ofSeconds(10), List.of("sh", "-c", "kill -" + name() + " " + pid));
     }
 
-    /// To all of them in one go, so that as little as possible happens in between.
+    /// Sends the signal to all processes with one command, so that they receive it almost simultaneously.
     public void sendTo(List<Long> pids) {
         if (!pids.isEmpty()) {
             String all = String.join(" ", pids.stream().map(String::valueOf).toList());

@@ -4,8 +4,8 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.function.Consumer;
 
-/// Ends what was started, the last first: when it is closed, or when this process is told to end (Ctrl-C, SIGTERM).
-/// A `finally` alone would then leave a PostgreSQL running, and gigabytes in its folder.
+/// Runs cleanup steps in reverse order when it is closed or when the JVM is terminated (Ctrl-C, SIGTERM). On
+/// termination, a `finally` block alone would leave PostgreSQL running and gigabytes of data on disk.
 public final class Teardown implements AutoCloseable {
 
     private final Deque<Runnable> steps = new ArrayDeque<>();
@@ -19,7 +19,8 @@ public final class Teardown implements AutoCloseable {
         return teardown;
     }
 
-    /// Gives `started` back. What comes after the end is ended at once.
+    /// Registers a cleanup step and returns `resource`. If this object is already closed, runs the step
+    /// immediately.
     public synchronized <T> T of(T started, Consumer<T> end) {
         steps.push(() -> end.accept(started));
         if (closed) {
@@ -28,7 +29,7 @@ public final class Teardown implements AutoCloseable {
         return started;
     }
 
-    /// A step that fails is thrown, after the others have been taken.
+    /// Runs all steps. If one fails, its exception is thrown after the others have run.
     @Override
     public synchronized void close() {
         closed = true;

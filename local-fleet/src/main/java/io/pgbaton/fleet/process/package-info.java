@@ -1,4 +1,4 @@
-/// Operating-system processes: whose they are, how they are started, stopped, frozen and found again.
+/// OS processes and their users: starting, stopping, freezing, finding and waiting for them.
 @NullMarked
 package io.pgbaton.fleet.process;
 

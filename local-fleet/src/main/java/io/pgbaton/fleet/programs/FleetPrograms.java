@@ -17,10 +17,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 
-/// The command line, environment and log of each program of a fleet.
+/// The command line, environment and log file of each process of a fleet.
 public record FleetPrograms(Installation installation, FleetFolder folder, FleetPlan plan, Secrets secrets) {
 
-    /// A fleet on one machine starts a dozen JVMs at once: compile quickly rather than well.
+    /// Uses only the C1 compiler, because a fleet starts a dozen JVMs on one machine at once.
     private static final String SERVICE_OPTIONS = "-XX:TieredStopAtLevel=1";
 
     public BackgroundProgram broker(int number) {
