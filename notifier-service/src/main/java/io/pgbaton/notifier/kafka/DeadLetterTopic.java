@@ -53,7 +53,7 @@ public final class DeadLetterTopic implements DeadLetterQueue {
                         new ClusterEvent.Outcome(
                                 true,
                                 kind.severity(),
-                                "failed to deliver " + about.subject().kind() + " to " + target + ": " + why,
+                                about.subject().kind() + " was not delivered to " + target + ": " + why,
                                 Map.of(
                                         Routing.FAILED_TARGET,
                                         target,

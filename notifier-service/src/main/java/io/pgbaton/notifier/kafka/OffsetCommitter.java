@@ -25,11 +25,11 @@ import org.apache.kafka.common.errors.WakeupException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Where reading begins, and what is committed. A partition without a committed offset begins a few minutes
-/// back, not at the topic's beginning: nobody wants mail about last month. That place is committed at once, or
-/// events of a time when the notifier was down again would be passed over. A partition that was added while it
-/// runs holds only what is new, and begins at its beginning. So does every partition of a topic that was replaced.
-/// All of it happens on the consumer's own thread.
+/// Chooses start offsets and commits progress. All methods run on the consumer's polling thread.
+///
+/// A partition without a committed offset starts a few minutes in the past, so that old events are not notified.
+/// That offset is committed immediately; otherwise events that arrive during the next downtime would be skipped.
+/// Partitions that are added at runtime, and all partitions of a replaced topic, start at the beginning.
 final class OffsetCommitter {
 
     private static final Logger LOG = LoggerFactory.getLogger(OffsetCommitter.class);
@@ -41,19 +41,19 @@ final class OffsetCommitter {
     private final Supplier<Instant> firstLook;
     private final Map<TopicPartition, Long> committed = new HashMap<>();
     private final Set<TopicPartition> begun = new HashSet<>();
-    /// How many there were when it began to read.
+    /// The number of partitions when consumption started.
     private int partitions;
     private long askedAt = System.nanoTime();
     private Optional<String> refusal = Optional.empty();
 
-    /// `firstLook` is from when on events are told at the first start.
+    /// Creates a committer that skips events before `earliestEventTime` on the first start.
     OffsetCommitter(OffsetTracker offsetTracker, EventLogTracker logs, Supplier<Instant> firstLook) {
         this.logs = logs;
         this.offsetTracker = offsetTracker;
         this.firstLook = firstLook;
     }
 
-    /// Finds the place in all that is assigned and has not begun. After an exception it is to be called again.
+    /// Seeks all newly assigned partitions to their start offsets. Call it again if it throws.
     void begin(Consumer<?, ?> consumer) {
         if (consumer.assignment().isEmpty()) {
             return;
@@ -69,7 +69,7 @@ final class OffsetCommitter {
         commits.values().removeIf(Objects::isNull);
         EventLog log = logs.open(topic.id(), commits);
         if (log.replacement()) {
-            // the assignment may still list partitions of the old topic; the next rebalance removes them
+            // The assignment may still list partitions of the old topic. The next rebalance removes them.
             assigned.removeIf(partition -> partition.partition() >= topic.partitions());
         }
         Map<TopicPartition, Long> places = new HashMap<>();
@@ -109,13 +109,13 @@ final class OffsetCommitter {
         }
         if (!known.isEmpty()) {
             Instant from = firstLook.get();
-            LOG.info("first start: events from {} on are notified in {} partitions", from, known.size());
+            LOG.info("No committed offsets; notifying events since {} in {} partitions", from, known.size());
             places.putAll(LogStart.since(consumer, known, from, PATIENCE));
         }
         return places;
     }
 
-    /// They are somebody else's now, or nobody's.
+    /// Commits and releases revoked partitions.
     void end(Consumer<?, ?> consumer, Collection<TopicPartition> gone) {
         commitLast(consumer);
         forget(gone);
@@ -130,7 +130,7 @@ final class OffsetCommitter {
         }
     }
 
-    /// A commit that fails is made again with the next: until then events may only be read twice.
+    /// Commits asynchronously. A failed commit is repeated by the next one and can only cause duplicate reads.
     void commit(Consumer<?, ?> consumer) {
         Map<TopicPartition, OffsetAndMetadata> changed = changed();
         if (!changed.isEmpty()) {
@@ -154,7 +154,7 @@ final class OffsetCommitter {
         } catch (WakeupException e) {
             throw e;
         } catch (KafkaException e) {
-            LOG.warn("offsets are not committed, some events will be read again: {}", BusProblem.of(e));
+            LOG.warn("Failed to commit offsets; some events will be read again: {}", BusProblem.of(e));
         }
     }
 
@@ -170,8 +170,8 @@ final class OffsetCommitter {
         return changed;
     }
 
-    /// Why Kafka does not let it read. Asked now and then, since the channel keeps what its polls run into to
-    /// itself; a bus that is away refuses nothing.
+    /// Returns the error if Kafka denies access. It probes periodically, because the channel does not expose poll
+    /// errors. An outage does not count as a denial.
     Optional<String> refusal(Consumer<?, ?> consumer) {
         if (System.nanoTime() - askedAt >= ASK.toNanos()) {
             askedAt = System.nanoTime();

@@ -1,4 +1,4 @@
-/// Events in, dead letters out.
+/// Kafka access: consumes events, commits offsets, and writes dead letters, events and requests.
 @NullMarked
 package io.pgbaton.notifier.kafka;
 

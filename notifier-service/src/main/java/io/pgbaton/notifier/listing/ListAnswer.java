@@ -15,21 +15,20 @@ import java.util.StringJoiner;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// A page as JSON, with a `Link` to the next one (RFC 8288), and with an `ETag`: who has it already is told no more
-/// than that.
+/// Builds JSON list responses with a `Link` to the next page (RFC 8288) and an `ETag` for conditional requests.
 public final class ListAnswer {
 
     private static final String BEFORE = "before";
 
     private ListAnswer() {}
 
-    /// Empty when it is not given.
+    /// Returns a query parameter, or an empty string if it is absent.
     public static String parameter(UriInfo asked, String name) {
         return PrintableText.of(
                 Objects.requireNonNullElse(asked.getQueryParameters().getFirst(name), ""));
     }
 
-    /// Which page is asked for, of `usual` rows unless it says how many. Throws as [ListQuestion#of] does.
+    /// Parses the paging parameters. Throws the same exceptions as [ListQuestion#of].
     public static ListQuestion question(UriInfo asked, int usual) {
         String limit = parameter(asked, "limit");
         return ListQuestion.of(
@@ -39,7 +38,7 @@ public final class ListAnswer {
     public static Response of(ListPage<?> page, UriInfo asked, HttpHeaders headers) {
         byte[] json = JsonCodec.write(page.rows());
         Optional<String> link = page.next().map(next -> link(asked, next));
-        // a page that is as it was, and is not the last one any more, is news
+        // Include the link, so that the tag changes when an unchanged page gains a next page.
         String tag = '"' + StableId.of("", new String(json, StandardCharsets.UTF_8), link.orElse("")) + '"';
         Response.ResponseBuilder answer = isKnown(tag, headers.getHeaderString(HttpHeaders.IF_NONE_MATCH))
                 ? Response.notModified()
@@ -48,7 +47,7 @@ public final class ListAnswer {
         return answer.header(HttpHeaders.ETAG, tag).build();
     }
 
-    /// Without the sign that says how exact a tag is (RFC 9110, 13.1.2).
+    /// Uses weak comparison (RFC 9110, section 13.1.2).
     private static boolean isKnown(String tag, @Nullable String tags) {
         return tags != null
                 && Stream.of(tags.split(",", -1))
@@ -56,7 +55,8 @@ public final class ListAnswer {
                         .anyMatch(known -> known.equals("*") || known.equals(tag));
     }
 
-    /// The same question with a cursor, and without a host: it may have come through the monitor.
+    /// Repeats the request's query with a cursor. The link has no host, because the monitor may have proxied the
+    /// request.
     private static String link(UriInfo asked, ListCursor next) {
         StringJoiner query = new StringJoiner("&");
         asked.getQueryParameters().forEach((name, values) -> {

@@ -6,15 +6,15 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Where a row stands in a list: by `since`, then by `place`, then by `id`.
+/// A row's position in a list that is ordered by `since`, `position` and `id`.
 public record ListCursor(Instant since, long place, String id) {
 
-    /// Before which all rows stand.
+    /// A cursor that precedes all rows.
     public static final ListCursor TOP = new ListCursor(Instant.parse("9999-12-31T00:00:00Z"), 0, "");
 
     private static final Pattern TEXT = Pattern.compile("(\\d{1,17})~(\\d{1,18})~([\\w.:-]{1,100})");
 
-    /// Empty for a text that is none.
+    /// Parses a cursor. Returns empty if the text is malformed.
     static Optional<ListCursor> read(String text) {
         Matcher parts = TEXT.matcher(text);
         return parts.matches()

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/// Some rows of a list; `next` is where it goes on, when it does.
+/// One page of a list. `next` is the cursor of the following page, if there is one.
 public record ListPage<T>(List<T> rows, Optional<ListCursor> next) {
 
     public ListPage {

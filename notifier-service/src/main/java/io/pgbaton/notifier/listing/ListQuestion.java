@@ -13,27 +13,27 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Which page of a list is asked for: `limit` rows at most that stand below `before`, none older than `since`.
+/// A request for at most `limit` rows that follow the cursor `before` and are not older than `since`.
 public record ListQuestion(int limit, ListCursor before, Instant since) {
 
     public static final int MOST = 1_000;
 
-    /// Empty for a row that this version cannot read.
+    /// Maps a row, or returns empty if this version cannot parse it.
     @FunctionalInterface
     public interface Reader<T> {
         Optional<T> read(ResultSet row) throws SQLException;
     }
 
-    /// From a request's parameters. Throws `IllegalArgumentException` with a line for who asked.
+    /// Parses request parameters. Throws `IllegalArgumentException` with a message for the client.
     public static ListQuestion of(String limit, String before, String since) {
         if (!limit.matches("[1-9]\\d{0,3}") || Integer.parseInt(limit) > MOST) {
-            throw new IllegalArgumentException("limit=" + PrintableText.of(limit) + " is out of range: 1 to " + MOST);
+            throw new IllegalArgumentException("limit=" + PrintableText.of(limit) + " must be between 1 and " + MOST);
         }
         ListCursor cursor = before.isEmpty()
                 ? ListCursor.TOP
                 : ListCursor.read(before)
                         .orElseThrow(() -> new IllegalArgumentException("before=" + PrintableText.of(before)
-                                + " is no cursor: take it from the header Link of the page before"));
+                                + " is not a valid cursor; use the Link header of the previous page"));
         return new ListQuestion(Integer.parseInt(limit), cursor, since.isEmpty() ? Instant.EPOCH : time(since));
     }
 
@@ -44,14 +44,14 @@ public record ListQuestion(int limit, ListCursor before, Instant since) {
                 return time;
             }
         } catch (DateTimeException _) {
-            // said below, with what is one
+            // Reported below, together with the expected format.
         }
         throw new IllegalArgumentException(
-                "since=" + PrintableText.of(text) + " is not a time: write it as 2026-01-31T23:59:59Z");
+                "since=" + PrintableText.of(text) + " is not a valid time; use the format 2026-01-31T23:59:59Z");
     }
 
-    /// That page of what `select` finds, which has the columns `since`, `place` and `id`; `values` are for its
-    /// parameters.
+    /// Returns this page of the result of `select`, which must have the columns `since`, `place` and `id`. `values`
+    /// are its bind parameters.
     public <T> ListPage<T> find(Connection connection, String select, List<String> values, Reader<T> reader)
             throws SQLException {
         try (PreparedStatement page = connection.prepareStatement("""
@@ -63,12 +63,12 @@ public record ListQuestion(int limit, ListCursor before, Instant since) {
                 page.setString(++at, value);
             }
             page.setObject(++at, since.atOffset(ZoneOffset.UTC));
-            // once by itself, for the index
+            // The separate comparison lets PostgreSQL use the index.
             page.setObject(++at, before.since().atOffset(ZoneOffset.UTC));
             page.setObject(++at, before.since().atOffset(ZoneOffset.UTC));
             page.setLong(++at, before.place());
             page.setString(++at, before.id());
-            // one more, to know whether it goes on
+            // Fetch one extra row to detect a next page.
             page.setInt(++at, limit + 1);
             try (ResultSet row = page.executeQuery()) {
                 return read(row, reader);

@@ -1,4 +1,4 @@
-/// Lists that are asked for page by page, the newest first.
+/// Cursor-based pagination, newest first.
 @NullMarked
 package io.pgbaton.notifier.listing;
 

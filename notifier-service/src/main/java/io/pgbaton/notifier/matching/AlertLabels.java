@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/// The labels by which Alertmanager knows an incident: the same for as long as it lasts.
+/// The labels that identify an incident in Alertmanager. They do not change while it is open.
 public final class AlertLabels {
 
     public static final String NAME = "alertname";
@@ -17,10 +17,10 @@ public final class AlertLabels {
     private static final String SEVERITY = "severity";
     private static final String ABOUT = "about";
 
-    /// Those that an alert of ours may have besides the labels of its cluster, which never stand in their place.
+    /// The reserved label names, which cluster labels cannot override.
     public static final Set<String> NAMES = Set.of(NAME, CLUSTER, SEVERITY, ABOUT);
 
-    /// What the names of all of pgbaton's alerts begin with, also of those by Prometheus's rules.
+    /// The prefix of all pgbaton alert names, including those of the Prometheus alerting rules.
     public static final String OURS = "Pgbaton";
 
     private AlertLabels() {}
@@ -37,7 +37,7 @@ public final class AlertLabels {
         return labels;
     }
 
-    /// As Prometheus's own alerts are written: `PgbatonPrimaryLost`.
+    /// Converts a name to Prometheus's alert naming style, such as `PgbatonPrimaryLost`.
     public static String alertName(String what) {
         return Arrays.stream(what.split("[^A-Za-z0-9]+"))
                 .filter(word -> !word.isEmpty())

@@ -1,11 +1,11 @@
 package io.pgbaton.notifier.matching;
 
-/// A name pattern as shells have them: `*` is any text, `?` any one character, everything else itself.
+/// A shell-style pattern: `*` matches any text and `?` matches one character.
 public record Glob(String pattern) {
 
     public static final Glob ANY = new Glob("*");
 
-    /// Linear in practice: only the last `*` is ever tried again, so no pattern makes it slow.
+    /// Backtracks only to the last `*`, so no pattern causes exponential matching time.
     public boolean matches(String text) {
         int at = 0;
         int in = 0;

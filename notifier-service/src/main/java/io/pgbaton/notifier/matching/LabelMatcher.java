@@ -4,8 +4,8 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 
-/// A condition on a label, as Alertmanager has it: a label that is not there is empty, and a pattern is for the
-/// whole text.
+/// An Alertmanager label matcher. A missing label is treated as empty, and a regular expression must match the
+/// whole value.
 public record LabelMatcher(String name, String value, boolean isRegex, boolean isEqual) {
 
     public static LabelMatcher equal(String name, String value) {
@@ -16,7 +16,8 @@ public record LabelMatcher(String name, String value, boolean isRegex, boolean i
         return new LabelMatcher(name, pattern, true, true);
     }
 
-    /// A pattern that cannot be used matches nothing, whatever it was to say.
+    /// Whether the labels match. An invalid or too expensive regular expression never matches, even if it is
+    /// negated.
     public boolean matches(Map<String, String> labels) {
         String label = labels.getOrDefault(name, "");
         if (!isRegex) {
@@ -39,7 +40,7 @@ public record LabelMatcher(String name, String value, boolean isRegex, boolean i
         private static final long serialVersionUID = 1L;
     }
 
-    /// Some patterns take longer than anybody waits, so that each look at a character is counted.
+    /// Counts character reads to abort catastrophic backtracking.
     private static final class CountedText implements CharSequence {
 
         private static final int MOST_LOOKS = 100_000;

@@ -1,4 +1,4 @@
-/// Patterns of names, and conditions on the labels that incidents have as alerts. Values only.
+/// Name patterns and label matchers.
 @NullMarked
 package io.pgbaton.notifier.matching;
 

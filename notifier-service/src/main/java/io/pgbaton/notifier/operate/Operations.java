@@ -26,7 +26,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Supplier;
 
-/// The parts of a running notifier that people reach, and what needs several of them.
+/// The components and operations that the REST API uses.
 public record Operations(
         SharedBook shared,
         Supplier<Subscriptions> subscriptions,
@@ -37,10 +37,10 @@ public record Operations(
 
     private static final String TEST = "notifier_test";
 
-    /// How many subscriptions and receivers a file has that is right.
+    /// The number of subscriptions and receivers in a valid file.
     public record Checked(int subscriptions, int receivers) {}
 
-    /// Reads `yaml` as if it stood in the file. The complaint has no file name: it is the asker's.
+    /// Validates `yaml` as a subscriptions file. Errors omit the file name, because the text is the client's.
     public Checked check(String yaml) throws InvalidSubscriptions {
         try {
             Subscriptions read = shared.watch().file().check(yaml);
@@ -52,7 +52,7 @@ public record Operations(
         }
     }
 
-    /// All receivers, as `kind:name`.
+    /// Returns all receivers as `kind:name`.
     public List<String> targets() {
         return subscriptions.get().directory().endpoints().keySet().stream()
                 .map(Target::toString)
@@ -60,8 +60,8 @@ public record Operations(
                 .toList();
     }
 
-    /// Sends one harmless message, now and past everything that spares people. Empty when there is no such
-    /// receiver.
+    /// Sends a test notification immediately, bypassing grouping and silences. Returns empty if the receiver does
+    /// not exist.
     public Optional<AttemptOutcome> test(String target, String by) throws InterruptedException {
         Optional<Target> known = endpoint(target).map(Endpoint::target);
         if (known.isEmpty()) {
@@ -71,32 +71,34 @@ public record Operations(
                 ClusterId.FLEET,
                 TEST,
                 new ClusterEvent.Outcome(
-                        true, Severity.NOTICE, by + " tries whether this arrives: nothing is wrong", Map.of()));
+                        true, Severity.NOTICE, "test notification sent by " + by + "; no action is needed", Map.of()));
         return Optional.of(
-                subscriptions.get().deliver(Delivery.of(Notice.of(event), "a test", known.get()), transport));
+                subscriptions.get().deliver(Delivery.of(Notice.of(event), "test", known.get()), transport));
     }
 
-    /// Declares over what no event will end. The fleet is told: whoever leads the cluster's incidents reads it.
+    /// Resolves an incident manually. It publishes an event, which the instance that owns the cluster's partition
+    /// applies.
     public AttemptOutcome resolve(Incident incident, String by) {
         if (incident.isOver()) {
-            return new AttemptOutcome.Refused("it is resolved already");
+            return new AttemptOutcome.Refused("The incident is already resolved");
         }
         ClusterEvent event = incident.event(
                 EventKind.INCIDENT_RESOLVED,
                 UUID.randomUUID().toString(),
                 Instant.now(),
-                by + " says that this is over: " + incident.latest().outcome().details(),
+                by + " resolved this incident: " + incident.latest().outcome().details(),
                 Map.of("by", by));
         return transport.ways().records().write(Topic.EVENTS.topicName(), event);
     }
 
-    /// What a receiver would be told of an event, without secrets. Empty when there is no such receiver.
+    /// Renders a receiver's message for an event, with secrets masked. Returns empty if the receiver does not
+    /// exist.
     public Optional<Endpoint.Preview> preview(String target, EventKind kind) {
         Previews previews = new Previews(subscriptions.get(), transport.clock().instant());
         return endpoint(target).map(endpoint -> previews.of(endpoint, kind));
     }
 
-    /// By its name, or by kind and name.
+    /// Finds a receiver by name or by `kind:name`.
     private Optional<Endpoint> endpoint(String target) {
         return subscriptions.get().directory().endpoints().values().stream()
                 .filter(each -> each.target().toString().equals(target)

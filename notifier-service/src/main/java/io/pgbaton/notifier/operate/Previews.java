@@ -17,15 +17,15 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// What receivers would be told of an event by these subscriptions. Nothing is sent, and no secret is shown.
+/// Renders the messages that receivers would get for an event, without sending them and with secrets masked.
 public record Previews(Subscriptions subscriptions, Instant now) {
 
-    /// An answer is for a person to look at.
+    /// Keeps the response short enough to read.
     private static final int MOST = 20;
 
     public record Told(String target, Map<String, String> head, String body) {}
 
-    /// Of those that the named subscriptions tell first.
+    /// Renders previews for the `to` receivers of the named subscriptions.
     public List<Told> of(Collection<String> names, EventKind kind) {
         return subscriptions.routing().subscriptions().stream()
                 .filter(subscription -> names.contains(subscription.name()))
@@ -47,7 +47,7 @@ public record Previews(Subscriptions subscriptions, Instant now) {
     Endpoint.Preview of(Endpoint endpoint, EventKind kind) {
         Notice notice = SampleEvent.of(kind, now);
         Endpoint.Preview preview = endpoint.preview(new HttpEndpoint.Telling(
-                Delivery.of(notice, "a preview", endpoint.target()),
+                Delivery.of(notice, "preview", endpoint.target()),
                 now,
                 subscriptions.directory().link(notice.event().cluster())));
         Map<String, String> head = new LinkedHashMap<>();
@@ -57,7 +57,7 @@ public record Previews(Subscriptions subscriptions, Instant now) {
         return new Endpoint.Preview(head, subscriptions.confidential().masked(indented(preview.body())));
     }
 
-    /// JSON only: the parser takes a text that begins with a number for that number.
+    /// Pretty-prints only objects and arrays, because the parser reads text that starts with a digit as a number.
     private static String indented(String body) {
         if (!body.startsWith("{") && !body.startsWith("[")) {
             return body;

@@ -10,14 +10,14 @@ import io.pgbaton.notifier.incident.Turn;
 import java.time.Instant;
 import java.util.Map;
 
-/// An event as it may happen, for looking at what somebody would be told.
+/// Creates sample events for previews.
 final class SampleEvent {
 
     private static final ClusterId CLUSTER = new ClusterId("orders");
 
     private SampleEvent() {}
 
-    /// As it stands on the bus, from node 2 under term 5.
+    /// Returns an event from node 2 in term 5.
     static Notice of(EventKind kind, Instant now) {
         ClusterEvent event = new ClusterEvent(
                 "preview",

@@ -25,28 +25,28 @@ import java.util.UUID;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Somebody takes incidents on. The fleet is told by an event: whoever leads the cluster's incidents reads it,
-/// and that ends the escalation. Where the subscriptions say so, a failover is acknowledged with it, so that
-/// the next one need not wait.
+/// Acknowledges incidents by publishing an event. The instance that owns the cluster's partition applies it, which
+/// stops the escalation. For clusters listed in `acknowledge-failovers` it also acknowledges the failover, so that
+/// the next one does not have to wait.
 public record TakingOn(Operations operations) {
 
     private static final Logger LOG = LoggerFactory.getLogger(TakingOn.class);
 
-    /// Clocks of hosts, and of services outside, are not further apart.
+    /// The maximum clock skew between this host and external services.
     private static final Duration CLOCKS_APART = Duration.ofSeconds(30);
 
-    /// What became of a call from outside.
+    /// The result of a callback.
     public sealed interface Result {}
 
     public record Stranger() implements Result {}
 
-    /// `incidents` are taken on by this call: none when there was nothing to take on.
+    /// The IDs of the acknowledged incidents, which may be none.
     public record Done(List<String> incidents) implements Result {}
 
-    /// Kafka does not take it: it may be tried again.
+    /// Publishing to Kafka failed, so the caller should retry.
     public record NotNow(String why) implements Result {}
 
-    /// A call of the services of this kind, such as `pagerduty`.
+    /// Handles a callback for receivers of the given type, such as `pagerduty`.
     public Result hear(String kind, Answering.Call call, Instant now) throws LogUnavailable {
         for (Endpoint endpoint :
                 operations.subscriptions().get().directory().endpoints().values()) {
@@ -54,7 +54,7 @@ public record TakingOn(Operations operations) {
                     && endpoint.target().kind().equals(kind)) {
                 switch (answering.hear(call, now)) {
                     case Answering.Stranger _ -> {
-                        // another one's key may have signed it
+                        // Another receiver's key may match.
                     }
                     case Answering.Nothing _ -> {
                         return new Done(List.of());
@@ -82,8 +82,8 @@ public record TakingOn(Operations operations) {
         return new Done(done);
     }
 
-    /// One by its id; the last of a key, unless it began after this was said; all that the receiver was told
-    /// of, when it was many at once.
+    /// Finds the acknowledged incidents by ID or by key, ignoring any that started after the acknowledgment. For a
+    /// grouped alert it returns all incidents that the receiver was notified of.
     private List<Incident> meant(Answering.TakenOn taken, Target by) throws LogUnavailable {
         IncidentTable incidents = operations.incidents();
         if (taken.incident().equals(IncidentKey.MANY.text())) {
@@ -104,16 +104,16 @@ public record TakingOn(Operations operations) {
         return !incident.course().since().isAfter(taken.at().plus(CLOCKS_APART));
     }
 
-    /// Refused when there is nothing to take on: it is over, or somebody has done so.
+    /// Acknowledges an incident. The outcome is `Refused` if it is already acknowledged or resolved.
     public AttemptOutcome take(Incident incident, String by) {
         boolean lifts = liftsWait(incident);
         AttemptOutcome told = incident.status() == Incident.Status.OPEN
                 ? tell(incident, by)
-                : new AttemptOutcome.Refused("it is " + incident.status().wireName() + " already");
+                : new AttemptOutcome.Refused("The incident is already " + incident.status().wireName());
         if (!lifts || told instanceof AttemptOutcome.Failed) {
             return told;
         }
-        LOG.info("{} acknowledges the failover of {}", by, incident.key().cluster());
+        LOG.info("{} acknowledged the failover of {}", by, incident.key().cluster());
         return operations.transport().ways().records().ask(request(incident, by));
     }
 
@@ -122,13 +122,13 @@ public record TakingOn(Operations operations) {
                 EventKind.INCIDENT_ACKNOWLEDGED,
                 UUID.randomUUID().toString(),
                 Instant.now(),
-                by + " takes this on: " + incident.latest().outcome().details(),
+                by + " acknowledged this incident: " + incident.latest().outcome().details(),
                 Map.of("by", by));
         return operations.transport().ways().records().write(Topic.EVENTS.topicName(), event);
     }
 
-    /// A failover that was, or one that waits since the last was not long ago; and only in clusters whose
-    /// owners want that.
+    /// Whether the cluster opted in, and a failover either completed or is blocked by the minimum failover
+    /// interval.
     private boolean liftsWait(Incident incident) {
         ClusterEvent latest = incident.latest();
         boolean waits =
@@ -143,7 +143,7 @@ public record TakingOn(Operations operations) {
                         .anyMatch(glob -> glob.matches(incident.key().cluster().name()));
     }
 
-    /// The same for the same failover, so that asking twice is asking once.
+    /// Builds a request whose ID depends only on the failover, so that repeating it is idempotent.
     private static Request request(Incident incident, String by) {
         return new Request(
                 new RequestId(

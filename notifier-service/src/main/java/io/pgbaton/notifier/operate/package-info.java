@@ -1,4 +1,4 @@
-/// What people ask of a running notifier: to check, to try, to send again, to take something on, to be quiet.
+/// Operator actions: validation, previews, tests, acknowledgment and resolution.
 @NullMarked
 package io.pgbaton.notifier.operate;
 

@@ -15,14 +15,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// An integration of Opsgenie, by its Alert API. The incident's key is the alert's alias.
+/// An Opsgenie integration, accessed through the Alert API. The incident key is the alert's alias.
 public record Opsgenie(String name, HttpAddress address, Secret apiKey) implements HttpEndpoint {
 
     static final String USUAL_SERVER = "https://api.opsgenie.com";
     private static final String SOURCE = "pgbaton";
     private static final int LONGEST_MESSAGE = 130;
     private static final int LONGEST_DESCRIPTION = 15_000;
-    /// Together they may have 8,000 characters.
+    /// Opsgenie limits the details to 8,000 characters in total.
     private static final int MOST_DETAILS = 20;
     private static final int LONGEST_DETAIL = 280;
 

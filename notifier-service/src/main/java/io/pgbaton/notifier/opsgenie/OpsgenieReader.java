@@ -9,7 +9,7 @@ import io.pgbaton.notifier.config.section.Section;
 import io.pgbaton.notifier.endpoint.Endpoint;
 import java.util.List;
 
-/// Reads an `opsgenie` under `to`.
+/// Parses an `opsgenie` entry under `to`.
 public final class OpsgenieReader implements EndpointReader {
 
     private static final String KEY = "opsgenie";
@@ -23,8 +23,8 @@ public final class OpsgenieReader implements EndpointReader {
     @Override
     public List<KnownKey> keys() {
         return HttpAddressReader.keysWith(
-                KnownKey.text(KEY, "a reference to the key of an API integration"),
-                KnownKey.text("url", "another region's server, such as https://api.eu.opsgenie.com"));
+                KnownKey.text(KEY, "reference to the API key of the integration"),
+                KnownKey.text("url", "API URL for another region, such as https://api.eu.opsgenie.com"));
     }
 
     @Override

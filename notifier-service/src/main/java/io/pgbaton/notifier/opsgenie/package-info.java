@@ -1,4 +1,4 @@
-/// The channel to Opsgenie: alerts that open and close under one alias.
+/// Receivers for chat and paging services, webhooks, templated HTTP requests, Kafka topics and local commands.
 @NullMarked
 package io.pgbaton.notifier.opsgenie;
 

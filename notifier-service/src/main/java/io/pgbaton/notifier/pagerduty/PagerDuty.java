@@ -22,11 +22,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// A service of PagerDuty, by Events API v2. Its key for an alert is that of the incident, so that what opens
-/// it is found again by what resolves it; what only passed and worries nobody is a change event, which wakes
-/// nobody.
+/// A PagerDuty service, accessed through Events API v2. The incident key is the deduplication key, so a resolution
+/// finds its alert. One-off events below warning severity are sent as change events, which do not page.
 ///
-/// @param webhookKeys what PagerDuty signs its webhooks with; none when it sends none
+/// @param webhookKeys the secrets that sign PagerDuty's webhooks; empty if webhooks are not configured
 public record PagerDuty(String name, HttpAddress address, Secret routingKey, List<Secret> webhookKeys)
         implements HttpEndpoint, Answering {
 
@@ -35,7 +34,7 @@ public record PagerDuty(String name, HttpAddress address, Secret routingKey, Lis
     private static final int MOST_DETAILS = 40;
     private static final int LONGEST_DETAIL = 1000;
     private static final int LONGEST_NAME = 80;
-    /// PagerDuty tries again for hours; what is older was kept by somebody.
+    /// PagerDuty retries for hours. Anything older is treated as a replay.
     private static final Duration OLDEST_CALL = Duration.ofDays(1);
 
     public PagerDuty {
@@ -56,8 +55,8 @@ public record PagerDuty(String name, HttpAddress address, Secret routingKey, Lis
                 : Post.json(address.at("/v2/enqueue"), alert(telling));
     }
 
-    /// A webhook of its version 3. The signature is over the body alone, so that the time that stands in it
-    /// tells whether it is new.
+    /// Handles a v3 webhook. The signature covers only the body, so the timestamp in the body is used to reject
+    /// replays.
     @Override
     public Heard hear(Call call, Instant now) {
         if (!new CallSignature("v1", call.header().apply("X-PagerDuty-Signature")).isBy(webhookKeys, call.body())) {
@@ -74,8 +73,8 @@ public record PagerDuty(String name, HttpAddress address, Secret routingKey, Lis
                 return new Nothing();
             }
             String by =
-                    PrintableText.shortened(event.path("agent").path("summary").asText("somebody"), LONGEST_NAME);
-            return new TakenOn(incident, by + " by PagerDuty", at);
+                    PrintableText.shortened(event.path("agent").path("summary").asText("unknown user"), LONGEST_NAME);
+            return new TakenOn(incident, by + " via PagerDuty", at);
         } catch (JsonProcessingException | DateTimeException e) {
             return new Nothing();
         }

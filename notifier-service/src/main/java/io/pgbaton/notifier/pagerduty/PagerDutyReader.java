@@ -10,7 +10,7 @@ import io.pgbaton.notifier.endpoint.Endpoint;
 import io.pgbaton.notifier.endpoint.Secret;
 import java.util.List;
 
-/// Reads a `pagerduty` under `to`.
+/// Parses a `pagerduty` entry under `to`.
 public final class PagerDutyReader implements EndpointReader {
 
     private static final String KEY = "pagerduty";
@@ -26,19 +26,19 @@ public final class PagerDutyReader implements EndpointReader {
     @Override
     public List<KnownKey> keys() {
         return HttpAddressReader.keysWith(
-                KnownKey.text(KEY, "a reference to the integration key (routing key) of Events API v2"),
-                KnownKey.text("url", "another region's server, such as https://events.eu.pagerduty.com"),
+                KnownKey.text(KEY, "reference to the Events API v2 integration key (routing key)"),
+                KnownKey.text("url", "API URL for another region, such as https://events.eu.pagerduty.com"),
                 KnownKey.texts(
                         WEBHOOK_SECRET,
-                        "references to the secret of a webhook subscription (v3) that leads to /api/v1/hooks/pagerduty:"
-                                + " who acknowledges there takes it on here"));
+                        "references to the secret of a v3 webhook subscription that points to /api/v1/hooks/pagerduty;"
+                                + " acknowledging in PagerDuty then acknowledges the incident in pgbaton"));
     }
 
     @Override
     public List<Endpoint> read(Section to) throws InvalidSubscriptions {
         Secret key = secrets.secret(to.at(KEY));
         if (key.text().length() != KEY_LENGTH) {
-            throw to.at(KEY).wrong("the routing key does not have " + KEY_LENGTH + " characters");
+            throw to.at(KEY).wrong("the routing key must have " + KEY_LENGTH + " characters");
         }
         return List.of(new PagerDuty(
                 to.at("name").optionalText().orElse(KEY),

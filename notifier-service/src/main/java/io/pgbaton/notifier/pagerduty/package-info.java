@@ -1,4 +1,4 @@
-/// The channel to PagerDuty: alerts that open, are acknowledged and resolve under one key, and changes.
+/// Receivers for chat and paging services, webhooks, templated HTTP requests, Kafka topics and local commands.
 @NullMarked
 package io.pgbaton.notifier.pagerduty;
 

@@ -13,11 +13,10 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
-/// Delivers what the subscriptions say, and puts into one request what is due at the same time to a program
-/// that takes it so.
+/// Sends deliveries to their receivers. Deliveries that are due together for a batch webhook share one request.
 public final class Batches implements Courier {
 
-    /// Short beside what a program takes, long beside the time between two events of a storm.
+    /// Short compared with a request, but long compared with the gap between events in a burst.
     private static final Duration LOOK = Duration.ofMillis(50);
 
     private static final int MOST = 100;

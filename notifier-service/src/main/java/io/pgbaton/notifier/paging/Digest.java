@@ -23,16 +23,16 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/// Many deliveries to one receiver as one: what happened, to how many clusters, and their names.
+/// Combines many deliveries for one receiver into a single grouped message or periodic digest.
 final class Digest {
 
-    /// What it is called where events have names. It is on no bus.
+    /// The event type of a grouped message. It is never published to Kafka.
     static final String KIND = IncidentKey.MANY.what();
 
-    /// What happened in a while.
+    /// The event type of a periodic digest.
     static final String PERIOD = "digest";
 
-    /// Of the 100 facts that an event may have.
+    /// An event can have at most 100 data fields.
     private static final int MOST_LINES = 99;
 
     private static final DateTimeFormatter WHEN =
@@ -40,7 +40,8 @@ final class Digest {
 
     private Digest() {}
 
-    /// The same again for the same deliveries. `turn` is what it does to the one alert that all digests share.
+    /// Builds a grouped message with a deterministic ID. `transition` applies to the alert that all grouped
+    /// messages share.
     static Delivery of(List<Delivery> all, Turn turn, Instant now) {
         Delivery first = all.getFirst();
         String id = StableId.of("many_", all.stream().map(Delivery::id).sorted().toArray(String[]::new));
@@ -56,7 +57,7 @@ final class Digest {
         return Delivery.of(new Notice(event, turn, IncidentKey.MANY, ""), first.subscription(), first.target());
     }
 
-    /// All that happened until `end`, a line each.
+    /// Builds the digest of the period that ends at `end`, with one line per event.
     static Delivery ofPeriod(List<Delivery> all, Instant end) {
         Delivery first = all.getFirst();
         Map<String, Set<String>> told = new TreeMap<>();
@@ -93,8 +94,8 @@ final class Digest {
                 .or(() -> notice.event().knownKind().map(EventKind::meaning))
                 .orElse(notice.event().subject().kind());
         return switch (notice.turn()) {
-            case RESOLVES -> "over: " + what;
-            case ACKNOWLEDGES -> "taken on: " + what;
+            case RESOLVES -> "resolved: " + what;
+            case ACKNOWLEDGES -> "acknowledged: " + what;
             case OPENS, UPDATES, ESCALATES, PASSES -> what;
         };
     }
@@ -102,7 +103,7 @@ final class Digest {
     private static String sentence(List<Delivery> all, Map<String, Set<String>> told) {
         long clusters =
                 all.stream().map(each -> each.event().cluster()).distinct().count();
-        return (clusters == 1 ? "1 cluster: " : clusters + " clusters at once: ") + counted(told);
+        return (clusters == 1 ? "1 cluster: " : clusters + " clusters: ") + counted(told);
     }
 
     private static Map<String, String> names(Map<String, Set<String>> told) {

@@ -15,10 +15,10 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The deliveries that were withheld for a digest, in the delivery log.
+/// Queries the delivery log for deliveries that were withheld for a digest.
 final class DigestRows {
 
-    /// Why they are withheld.
+    /// The stored reason by which these deliveries are found. Do not change it.
     static final String WAITS = "waits for the digest";
 
     private static final int MOST = 10_000;
@@ -29,7 +29,7 @@ final class DigestRows {
         this.database = database;
     }
 
-    /// Those of a subscription to a target that began to wait before this time, in the order in which they did.
+    /// Returns a subscription's deliveries to a receiver that were withheld before the given time, oldest first.
     List<Delivery> waiting(String subscription, Target target, Instant before) throws LogUnavailable {
         return database.inTransaction(connection -> {
             try (PreparedStatement select = connection.prepareStatement("""
@@ -58,12 +58,12 @@ final class DigestRows {
         });
     }
 
-    /// They stand in this digest.
+    /// Marks the deliveries as included in the given digest.
     void told(List<Delivery> all, String digest) throws LogUnavailable {
         database.inTransaction(connection -> {
             try (PreparedStatement update =
                     connection.prepareStatement("UPDATE notifier.deliveries SET why_dead = ? WHERE id = ANY (?)")) {
-                update.setString(1, "told in the digest " + digest);
+                update.setString(1, "included in digest " + digest);
                 update.setArray(
                         2,
                         connection.createArrayOf(

@@ -16,14 +16,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/// Makes one message of what happened in a period, for those who want it so. Every instance does, at the end of
-/// each period: it is the same message.
+/// Queues the periodic digests. Every instance does so at the end of each period; they produce the same delivery
+/// ID.
 public final class Digests {
 
     private final DigestRows rows;
     private final BufferedDeliveryLog deliveryLog;
     private final Supplier<Subscriptions> subscriptions;
-    /// The end of the last period that each has been told of by this instance.
+    /// The end of the last period that this instance completed, by subscription.
     private final Map<String, Instant> told = new HashMap<>();
 
     public Digests(Database database, BufferedDeliveryLog deliveryLog, Supplier<Subscriptions> subscriptions) {
@@ -32,7 +32,7 @@ public final class Digests {
         this.subscriptions = subscriptions;
     }
 
-    /// Periods begin at whole multiples of their length: that of a day at midnight, in UTC.
+    /// Periods start at multiples of their length since the epoch, so a daily period starts at midnight UTC.
     public void look(Instant now) {
         for (Subscription subscription : subscriptions.get().routing().subscriptions()) {
             subscription.digest().ifPresent(length -> {
@@ -45,7 +45,7 @@ public final class Digests {
         }
     }
 
-    /// False while the log is away: it is tried again.
+    /// Returns false if the database is unavailable, so that the caller retries.
     private boolean isTold(Subscription subscription, Instant end) {
         if (!deliveryLog.isAvailable()) {
             return false;

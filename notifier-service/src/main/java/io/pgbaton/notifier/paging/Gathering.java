@@ -12,8 +12,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.function.IntSupplier;
 
-/// Deliveries to one receiver that are due at the same time. Each comes on a thread of its own; the first of
-/// them sends them all, when no more come.
+/// Deliveries for one receiver that are due together. Each arrives on its own thread. The first becomes the leader
+/// and sends the batch once no more arrive.
 final class Gathering {
 
     private static final int MOST_LOOKS = 50;
@@ -22,12 +22,12 @@ final class Gathering {
     private final List<Delivery> members = new ArrayList<>();
     private final CompletableFuture<Map<String, AttemptOutcome>> outcomes = new CompletableFuture<>();
 
-    /// `look` is how long it waits for more, again and again while there are.
+    /// Creates a batch that keeps waiting for `pollInterval` as long as new deliveries arrive.
     Gathering(Duration look) {
         this.look = look;
     }
 
-    /// True for who has to lead.
+    /// Adds a delivery and returns true if its thread is the leader.
     synchronized boolean join(Delivery delivery) {
         members.add(delivery);
         return members.size() == 1;
@@ -37,7 +37,7 @@ final class Gathering {
         return List.copyOf(members);
     }
 
-    /// Until nobody is on the way and nobody has joined between two looks, and never for long.
+    /// Waits, for a bounded time, until no delivery is incoming and none has joined since the last poll.
     void awaitAll(IntSupplier onTheWay) throws InterruptedException {
         int known = 0;
         for (int looks = 0; looks < MOST_LOOKS; looks++) {
@@ -54,13 +54,13 @@ final class Gathering {
         outcomes.complete(new HashMap<>(all));
     }
 
-    /// The leader did not get to it: nothing is known.
+    /// Releases the other threads if the leader failed to send the batch.
     void abandon() {
         outcomes.cancel(false);
     }
 
     AttemptOutcome outcome(Delivery delivery) throws InterruptedException {
-        AttemptOutcome unknown = AttemptOutcome.Failed.because("those that were due together were not sent");
+        AttemptOutcome unknown = AttemptOutcome.Failed.because("the batch containing this delivery was not sent");
         try {
             return outcomes.get().getOrDefault(delivery.id(), unknown);
         } catch (ExecutionException | CancellationException e) {

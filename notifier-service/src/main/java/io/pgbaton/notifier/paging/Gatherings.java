@@ -9,23 +9,24 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.IntSupplier;
 
-/// One [Gathering] for each receiver, as long as more may come.
+/// Holds the open [Gathering] of each receiver.
 final class Gatherings {
 
     private final Duration look;
     private final Map<Target, Gathering> open = new HashMap<>();
 
-    /// `look` is how long each waits for more, again and again while there are.
+    /// Creates a collector whose batches keep waiting for `pollInterval` as long as new deliveries arrive.
     Gatherings(Duration look) {
         this.look = look;
     }
 
-    /// Sends what has come together; answers what became of each, by its id.
+    /// Sends a batch and returns the outcomes by delivery ID.
     interface Sender {
         Map<String, AttemptOutcome> send(List<Delivery> together) throws InterruptedException;
     }
 
-    /// Comes back when it was sent, by whoever came first. `onTheWay` is how many may still join.
+    /// Joins the receiver's batch and blocks until its leader has sent it. `incoming` counts the deliveries that
+    /// may still join.
     AttemptOutcome join(Delivery delivery, IntSupplier onTheWay, Sender sender) throws InterruptedException {
         Gathering gathering;
         boolean leads;
@@ -45,7 +46,7 @@ final class Gatherings {
         return gathering.outcome(delivery);
     }
 
-    /// Whoever is due from now on belongs to the next one.
+    /// Closes the batch, so that later deliveries start a new one.
     private synchronized List<Delivery> close(Gathering gathering, Target target) {
         open.remove(target, gathering);
         return gathering.members();

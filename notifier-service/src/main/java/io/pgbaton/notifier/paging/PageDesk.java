@@ -32,11 +32,11 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/// Stands between what is due and people: asks whether it is still to be told, and puts into one message what
-/// is the matter with many clusters at once. What is for programs passes.
+/// Applies silences, inhibition and grouping when a delivery is due. Alerts for many clusters are combined into one
+/// message. Deliveries to receivers that do not follow incidents pass through unchanged.
 public final class PageDesk implements Courier {
 
-    /// So long nobody else has come before those that came together are told of.
+    /// A group is sent once no delivery has joined it for this long.
     private static final Duration LOOK = Duration.ofSeconds(1);
 
     private final Courier courier;
@@ -47,11 +47,11 @@ public final class PageDesk implements Courier {
     private final Clock clock;
     private final Map<Target, PageRhythm> rhythms = new HashMap<>();
     private final Gatherings gatherings = new Gatherings(LOOK);
-    /// How many are being judged.
+    /// The number of deliveries per receiver that are being evaluated.
     private final Map<Target, AtomicInteger> onTheWay = new ConcurrentHashMap<>();
     private final Map<Target, ToldTogether> together = new HashMap<>();
 
-    /// What is known of what is the matter, and of whom that keeps from being told.
+    /// The incident, silence and grouped-alert state that decisions are based on.
     public record Books(IncidentBook incidents, SilenceBook silences, SharedAlerts alerts) {}
 
     public PageDesk(Courier courier, Books books, Supplier<Routing> routing, Clock clock) {
@@ -74,7 +74,7 @@ public final class PageDesk implements Courier {
             return courier.deliver(delivery);
         }
         if (!isLine(delivery) && knowsTheEnd(delivery)) {
-            return new AttemptOutcome.Withheld("told already that it is over, with others");
+            return new AttemptOutcome.Withheld("the resolution was already sent in a grouped message");
         }
         Judged judged = judged(delivery);
         return switch (judged.verdict) {
@@ -86,12 +86,12 @@ public final class PageDesk implements Courier {
         };
     }
 
-    /// Whether it is told in a digest, and not by itself.
+    /// Whether the delivery becomes a line in a digest instead of a separate message.
     private boolean isLine(Delivery delivery) {
         return delivery.target().isForPeople() && routing.get().isForDigest(delivery) && !isDigest(delivery);
     }
 
-    /// A delivery with what is known of its incident, and whether it is told.
+    /// A delivery with its incident's initial state, and the decision whether to send it.
     private record Judged(Delivery delivery, Verdict verdict) {}
 
     private Judged judge(Delivery due) {
@@ -100,7 +100,7 @@ public final class PageDesk implements Courier {
         return new Judged(delivery, judge(delivery, around));
     }
 
-    /// The log keeps the event alone; what its incident began as stands with that.
+    /// The delivery log stores only the event, so take the initial state from the incident.
     private Delivery withOutset(Delivery due, IncidentBook.Around around) {
         Notice notice = due.notice();
         if (isDigest(due) || (notice.outset() != null && around.incident().isEmpty())) {
@@ -114,7 +114,7 @@ public final class PageDesk implements Courier {
 
     private Verdict judge(Delivery delivery, IncidentBook.Around around) {
         Instant now = clock.instant();
-        // a reminder may have made it fire, and an end of what does not fire wakes nobody
+        // A periodic resend may have fired the alert, and resolving an alert that is not firing is harmless.
         boolean reminded = delivery.target().isReminded() && delivery.notice().turn() == Turn.RESOLVES;
         IncidentFacts.Hearing hearing = around.heard() || reminded
                 ? IncidentFacts.Hearing.HEARD
@@ -127,10 +127,10 @@ public final class PageDesk implements Courier {
         boolean wakes =
                 !(delivery.target().keepsAlerts() && delivery.notice().turn().calms());
         if (hour.isAfter(now) && delivery.target().isForPeople() && wakes) {
-            return new Verdict.Later(hour, "outside the hours of " + delivery.subscription());
+            return new Verdict.Later(hour, "outside the active hours of " + delivery.subscription());
         }
         if (isDigest(delivery)) {
-            // its lines were judged when they happened: a silence that began since is not about them
+            // Its lines were evaluated when they occurred, so later silences do not apply.
             return new Verdict.Tell();
         }
         Verdict verdict = new Judgement(situation, now).of(delivery.notice());
@@ -155,9 +155,9 @@ public final class PageDesk implements Courier {
 
     private AttemptOutcome tell(Delivery delivery) throws InterruptedException {
         if (isShared(delivery)) {
-            // also what gets worse: nothing would close an alert of its own
+            // Updates also go to the grouped alert, because nothing would resolve a separate one.
             return delivery.notice().turn() == Turn.ACKNOWLEDGES
-                    ? new AttemptOutcome.Withheld("its alert is one about many")
+                    ? new AttemptOutcome.Withheld("the incident belongs to a grouped alert")
                     : together(delivery);
         }
         if (closes(delivery) || isDigest(delivery) || goesOn(delivery)) {
@@ -166,28 +166,28 @@ public final class PageDesk implements Courier {
         return switch (way(delivery)) {
             case PageRhythm.Alone _ -> courier.deliver(delivery);
             case PageRhythm.Wait(Instant until) ->
-                new AttemptOutcome.Postponed(until, "others are told of at the same time");
+                new AttemptOutcome.Postponed(until, "waiting to be grouped with other alerts");
             case PageRhythm.Together _ -> together(delivery);
         };
     }
 
-    /// What closes an alert of its own does so by itself, and that wakes nobody.
+    /// Whether this acknowledges or resolves an individual alert. That pages no one, so it is never grouped.
     private static boolean closes(Delivery delivery) {
         return delivery.target().keepsAlerts() && delivery.notice().turn().calms();
     }
 
-    /// What happened in a period is one message already: of its lines nothing would be left in another.
+    /// Whether this is a periodic digest. Grouping it would discard its lines.
     private static boolean isDigest(Delivery delivery) {
         return delivery.event().subject().kind().equals(Digest.PERIOD);
     }
 
-    /// Whether the incident has an alert of its own, which this is more about. It wakes nobody again; in the alert that
-    /// many share it would leave its own one open for ever.
+    /// Whether the incident already has its own alert. An update does not page again, and grouping it would leave
+    /// that alert open forever.
     private boolean goesOn(Delivery delivery) {
         return delivery.target().keepsAlerts() && incidents.around(delivery).heard();
     }
 
-    /// Whether its target was told of the incident in a message about many.
+    /// Whether the receiver was notified of the incident in a grouped message.
     private boolean isShared(Delivery delivery) {
         return delivery.target().keepsAlerts()
                 && alerts.isOpen(delivery.target(), delivery.notice().incident());
@@ -224,7 +224,8 @@ public final class PageDesk implements Courier {
     private Map<String, AttemptOutcome> sent(List<Delivery> members, Target target) throws InterruptedException {
         return switch (way(members, target)) {
             case PageRhythm.Alone _ -> {
-                // however few they are: the alert that some share hears of those by a message about all of it
+                // Incidents in the grouped alert are always updated through a grouped message, however few they
+                // are.
                 List<Delivery> shared = members.stream().filter(this::isShared).toList();
                 Map<String, AttemptOutcome> outcomes = new HashMap<>();
                 if (!shared.isEmpty()) {
@@ -239,7 +240,7 @@ public final class PageDesk implements Courier {
             }
             case PageRhythm.Together _ -> all(members, digest(members, target));
             case PageRhythm.Wait(Instant until) ->
-                all(members, new AttemptOutcome.Postponed(until, "others were told of a moment ago"));
+                all(members, new AttemptOutcome.Postponed(until, "waiting for the next group interval"));
         };
     }
 
@@ -254,7 +255,7 @@ public final class PageDesk implements Courier {
         if (outcome instanceof AttemptOutcome.Delivered) {
             alerts.told(target, ToldTogether.standing(standing));
             if (turn == Turn.UPDATES && alerts.open(target).isEmpty()) {
-                // another instance told of the others at the same moment
+                // Another instance resolved the remaining incidents concurrently.
                 outcome = courier.deliver(Digest.of(standing, Turn.RESOLVES, clock.instant()));
             }
         }
@@ -269,8 +270,8 @@ public final class PageDesk implements Courier {
         return outcome;
     }
 
-    /// Who is told late that a primary was lost hears with it that there is a new one, and not a message later.
-    /// An alert is opened all the same: it is closed by what follows.
+    /// If a lost primary has been replaced by the time of a delayed message, reports it as resolved right away.
+    /// Paging services still get the alert, which the following resolution closes.
     private Delivery asItStands(Delivery delivery) {
         Notice notice = delivery.notice();
         boolean isOver = !delivery.target().keepsAlerts()

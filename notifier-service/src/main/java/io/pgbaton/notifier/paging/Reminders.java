@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
-/// Tells receivers that forget, again and again, of all that is open: an Alertmanager that was restarted knows
-/// nothing. Every instance does so; it is the same alert.
+/// Periodically re-sends all open incidents to receivers whose alerts expire. Alertmanager also loses its alerts
+/// when it restarts. Every instance re-sends; Alertmanager deduplicates.
 public final class Reminders {
 
     private static final int MOST = 10_000;
@@ -34,7 +34,7 @@ public final class Reminders {
         this.transport = transport;
     }
 
-    /// Comes back at once. A round that takes longer than usual is not joined by another.
+    /// Starts a resend in the background unless one is already running.
     public void begin() {
         if (underWay.compareAndSet(false, true)) {
             Thread.ofVirtual().name("reminders").start(this::remind);
@@ -44,7 +44,8 @@ public final class Reminders {
     private void remind() {
         try {
             Subscriptions inForce = subscriptions.get();
-            // anew for each: things end while one of them is slow, and must not fire again at the next
+            // Query again for each receiver: an incident that is resolved while one receiver is slow must not fire
+            // at the next.
             inForce.directory().remind(target -> concerning(target, open(target), inForce), transport);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -53,7 +54,7 @@ public final class Reminders {
         }
     }
 
-    /// What follows from something else does not begin to fire by a reminder; what fires already goes on.
+    /// A resend does not start firing an inhibited incident, but keeps one firing that was already sent.
     private List<Notice> open(Target target) {
         Instant now = transport.clock().instant();
         return incidents.open(target, MOST).stream()

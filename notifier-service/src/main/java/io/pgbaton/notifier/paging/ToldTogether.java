@@ -10,20 +10,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/// What one receiver was told of in messages about many.
+/// Tracks the resolutions that one receiver was sent in grouped messages.
 final class ToldTogether {
 
     private static final int MOST = 10_000;
 
-    /// Of these it knows that they are over. Only what never comes back under the same id; and nothing without one, as
-    /// what is told once more, or what just passes.
+    /// Holds only urgent incidents, which never reopen under the same ID. Replays and one-off events have no
+    /// incident ID.
     private final Set<String> over = new HashSet<>();
 
     boolean isOver(Notice notice) {
         return over.contains(notice.incident());
     }
 
-    /// It has been told of these.
+    /// Records that these deliveries were sent.
     void add(List<Delivery> all) {
         if (over.size() > MOST) {
             over.clear();
@@ -36,7 +36,7 @@ final class ToldTogether {
                 .forEach(notice -> over.add(notice.incident()));
     }
 
-    /// What a message about these does to the alert that they share with those of `open`.
+    /// Returns the effect of these deliveries on the grouped alert, which currently covers the incidents in `open`.
     static Turn turn(Set<String> open, List<Delivery> all) {
         Set<String> then = new HashSet<>(open);
         standing(all).forEach((incident, isOpen) -> {
@@ -52,7 +52,8 @@ final class ToldTogether {
         return open.isEmpty() ? Turn.OPENS : Turn.UPDATES;
     }
 
-    /// By incident, whether it is open after these. What is told once more is about none: nothing would close it.
+    /// Returns whether each incident is open after these deliveries. Replays without an incident ID are ignored,
+    /// because nothing would resolve them.
     static Map<String, Boolean> standing(List<Delivery> all) {
         Map<String, Boolean> standing = new HashMap<>();
         for (Delivery each : all) {

@@ -1,5 +1,4 @@
-/// How people are told: what is still true when it is due, one message for many things at once, and reminders for
-/// receivers that forget.
+/// Grouping and suppression at send time: grouped alerts, batches, digests and periodic resends to Alertmanager.
 @NullMarked
 package io.pgbaton.notifier.paging;
 

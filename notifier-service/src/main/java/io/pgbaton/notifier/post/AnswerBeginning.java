@@ -12,7 +12,7 @@ import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
-/// Keeps the beginning of an answer's body, and says when there is enough of it.
+/// Captures the start of a response body and aborts the request once it has enough.
 final class AnswerBeginning implements BodyCodec<Void>, BodyStream<Void> {
 
     private static final int SHOWN = 200;
@@ -30,7 +30,7 @@ final class AnswerBeginning implements BodyCodec<Void>, BodyStream<Void> {
         return post;
     }
 
-    /// In one line.
+    /// Returns the captured text as a single line.
     String text() {
         if (body.size() == 0) {
             return "";

@@ -8,11 +8,11 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 
-/// One client for each way to reach receivers, shared by all who go it. Certificates are renewed, and each makes a new
-/// way: when there is one, those that nobody has gone for a while are closed.
+/// Caches one HTTP client per connection configuration. Each certificate renewal creates a new key, so idle clients
+/// are closed whenever a client is added.
 final class ClientsByWay<W, C> {
 
-    /// Longer than its connections stay open: nothing is lost with it.
+    /// Longer than the connections' keep-alive, so closing the client loses nothing.
     private static final Duration UNUSED = Duration.ofMinutes(1);
 
     private static final int CLOSED = -1;
@@ -28,7 +28,7 @@ final class ClientsByWay<W, C> {
         this.nanoTime = nanoTime;
     }
 
-    /// A client, for whoever has it until he closes this.
+    /// A reference-counted client. Close this handle to release it.
     final class Shared implements AutoCloseable {
 
         private final C client;

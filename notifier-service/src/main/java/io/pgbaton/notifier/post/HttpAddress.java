@@ -6,16 +6,16 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
-/// Where a receiver is. All but its host stays out of `toString`: the rest may be a secret.
+/// The URL and connection settings of a receiver. `toString` shows only the host, because the rest may be a secret.
 public record HttpAddress(URI url, Reach reach, HttpTls tls) {
 
-    /// Which addresses its host may have.
+    /// The IP addresses that the host may resolve to.
     public enum Reach {
         PUBLIC_ONLY,
         PRIVATE_TOO
     }
 
-    /// Another path at the same server, with a query.
+    /// Returns the address of another path, with an optional query, on the same server.
     public HttpAddress at(String path) {
         return new HttpAddress(url.resolve(path), reach, tls);
     }
@@ -28,20 +28,20 @@ public record HttpAddress(URI url, Reach reach, HttpTls tls) {
         return url.getPort() >= 0 ? url.getPort() : isSecure() ? 443 : 80;
     }
 
-    /// With its query.
+    /// Returns the path including the query.
     String path() {
         String path = url.getRawPath() == null || url.getRawPath().isEmpty() ? "/" : url.getRawPath();
         return url.getRawQuery() == null ? path : path + "?" + url.getRawQuery();
     }
 
-    /// Another one for another address, and gives nothing away.
+    /// Returns a hash that identifies the URL without revealing it.
     public String fingerprint() {
         try {
             byte[] digest =
                     MessageDigest.getInstance("SHA-256").digest(url.toString().getBytes(StandardCharsets.UTF_8));
             return HexFormat.of().formatHex(digest, 0, 8);
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java platform has SHA-256", e);
+            throw new IllegalStateException("Required algorithm is unavailable: SHA-256", e);
         }
     }
 

@@ -4,11 +4,12 @@ import io.pgbaton.notifier.delivery.AttemptOutcome;
 import java.time.Duration;
 import java.time.Instant;
 
-/// What a receiver answered: `text` is the beginning of the body in one line, `retryAfter` that header or empty.
+/// A receiver's HTTP response. `text` is the start of the body on one line. `retryAfter` is that header's value, or
+/// empty.
 record HttpAnswer(int status, String text, String retryAfter) {
 
-    /// Only 2xx is a success. 410 is a wish to hear no more; 408, 429 and 5xx may be over later, and so may a redirect,
-    /// which is not followed since it would lead past the check of the address.
+    /// Only 2xx is a success, and 410 disables the receiver. 408, 429, 5xx and redirects are retried. Redirects are
+    /// not followed, because that would bypass the address check.
     AttemptOutcome outcome(Instant now) {
         if (status / 100 == 2) {
             return new AttemptOutcome.Delivered("HTTP " + status);

@@ -21,7 +21,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/// Asks a receiver something and reads the whole answer: for the few that are asked, and not only told.
+/// An HTTP client that reads whole responses, for receivers whose API the notifier queries.
 public final class HttpDialogue implements AutoCloseable {
 
     private final Vertx vertx = Vertx.vertx(new VertxOptions()
@@ -37,7 +37,7 @@ public final class HttpDialogue implements AutoCloseable {
         this.patience = patience;
     }
 
-    /// `status` is 0 when there was no answer; then `text` says why.
+    /// A response. If there was none, `status` is 0 and `text` describes the error.
     public record Reply(int status, String text) {
 
         public boolean isGood() {
@@ -45,16 +45,16 @@ public final class HttpDialogue implements AutoCloseable {
         }
     }
 
-    /// `body` is JSON, or empty.
+    /// Sends a request. `body` is JSON or empty.
     public Reply ask(String method, HttpAddress to, String body) throws InterruptedException {
         InetAddress address;
         try {
             address = InetAddress.getByName(to.url().getHost());
         } catch (UnknownHostException e) {
-            return new Reply(0, "its host has no address");
+            return new Reply(0, "cannot resolve the host name");
         }
         if (to.reach() == HttpAddress.Reach.PUBLIC_ONLY && AddressGuard.isPrivate(address)) {
-            return new Reply(0, "its host has a private address, and allow-private is not true");
+            return new Reply(0, "the host resolves to a private address and allow-private is not set");
         }
         RequestOptions options = new RequestOptions()
                 .setMethod(HttpMethod.valueOf(method))
@@ -69,7 +69,7 @@ public final class HttpDialogue implements AutoCloseable {
                     .onFailure(reply::completeExceptionally));
             return reply.get(patience.toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {
-            return new Reply(0, "no answer within " + patience.toSeconds() + " s");
+            return new Reply(0, "no response within " + patience.toSeconds() + " s");
         } catch (ExecutionException e) {
             return new Reply(0, String.valueOf(e.getCause()));
         }

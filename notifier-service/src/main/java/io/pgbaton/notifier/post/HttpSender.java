@@ -31,18 +31,17 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/// Sends requests to receivers, thousands at once over a few threads: HTTP/2 where TLS agrees on it, connections
-/// that are used again.
+/// Sends thousands of concurrent requests on a few threads. It reuses connections and uses HTTP/2 if TLS negotiates
+/// it.
 public final class HttpSender implements AutoCloseable {
 
     private static final Duration TO_CONNECT = Duration.ofSeconds(5);
-    /// Shorter than any usual server's, or a request would now and then meet a connection that is just being
-    /// closed.
+    /// Shorter than the idle timeout of common servers, so that requests do not race with a closing connection.
     private static final int IDLE_SECONDS = 4;
     private static final int MOST_CONNECTIONS = 64;
-    /// Half of the cores: what is sent has to be made, and written down.
+    /// Half of the cores. The rest are needed to build and record deliveries.
     private static final int LOOPS = Math.clamp(Runtime.getRuntime().availableProcessors() / 2, 1, 4);
-    /// Only an event loop that has ended lets a request take longer than its patience.
+    /// A request outlives its timeout only if the event loop has stopped.
     private static final Duration OVERDUE = Duration.ofSeconds(5);
 
     private final Vertx vertx = Vertx.vertx(new VertxOptions()
@@ -61,22 +60,22 @@ public final class HttpSender implements AutoCloseable {
     private final Duration patience;
     private final Clock clock;
 
-    /// `patience` is how long one request may take, from the connection to the answer.
+    /// Creates a sender. `timeout` covers a whole request, from connecting to the response.
     public HttpSender(Duration patience, Clock clock) {
         this.patience = patience;
         this.clock = clock;
     }
 
-    /// Each event loop has connections of its own: one of another's would cost two wake-ups a request.
+    /// Each event loop has its own connections. Using another loop's would cost two wakeups per request.
     private record Way(boolean secure, HttpTls tls, int loop) {}
 
-    /// Waits for the answer, and before that for the addresses of the receiver's host.
+    /// Resolves the host, sends the request and blocks until the response arrives.
     public AttemptOutcome send(Post post) throws InterruptedException {
         CompletableFuture<AttemptOutcome> outcome;
         try {
             outcome = begin(post, hosts.lookUp(post.to().url().getHost()));
         } catch (UnknownHostException e) {
-            return AttemptOutcome.Failed.because("its host has no address");
+            return AttemptOutcome.Failed.because("cannot resolve the host name");
         }
         try {
             return outcome.get(patience.plus(OVERDUE).toMillis(), TimeUnit.MILLISECONDS);
@@ -87,8 +86,8 @@ public final class HttpSender implements AutoCloseable {
         }
     }
 
-    /// Waits for nothing; the outcome comes on an event loop. Empty, and `post` is not made, while the addresses of
-    /// the receiver's host would have to be looked up: [#send] does that.
+    /// Sends without blocking; the stage completes on an event loop. If the host's addresses are not cached, it
+    /// returns empty without building the request, and the caller must use [#send].
     public Optional<CompletionStage<AttemptOutcome>> begin(HttpAddress to, Supplier<Post> post) {
         return hosts.known(to.url().getHost()).map(addresses -> begin(post.get(), addresses));
     }
@@ -97,12 +96,12 @@ public final class HttpSender implements AutoCloseable {
         if (post.to().reach() == HttpAddress.Reach.PUBLIC_ONLY
                 && addresses.stream().anyMatch(AddressGuard::isPrivate)) {
             return CompletableFuture.completedFuture(new AttemptOutcome.Refused(
-                    "its host has a private address; allow-private: true in the subscriptions file allows that"));
+                    "the host resolves to a private address; set allow-private: true in the subscription to allow it"));
         }
         int loop = Math.floorMod(sent.getAndIncrement(), LOOPS);
         var shared = clients.enter(new Way(post.to().isSecure(), post.to().tls(), loop));
         PostInFlight inFlight = new PostInFlight(post, vertx);
-        // on an event loop: elsewhere an answer could be there and gone before anybody reads it
+        // Start on the event loop. Otherwise the response could arrive before its handler is set.
         loops.get(loop).runOnContext(_ -> inFlight.begin(shared.client(), addresses, patience));
         return inFlight.answer().handle((answer, why) -> {
             shared.close();
@@ -113,7 +112,7 @@ public final class HttpSender implements AutoCloseable {
     private AttemptOutcome failed(Throwable why, Post post) {
         return AttemptOutcome.Failed.because(
                 why instanceof TimeoutException
-                        ? "no answer within " + patience.toSeconds() + " s"
+                        ? "no response within " + patience.toSeconds() + " s"
                         : inWords(why, post));
     }
 
@@ -124,7 +123,7 @@ public final class HttpSender implements AutoCloseable {
                 .setKeepAliveTimeout(IDLE_SECONDS)
                 .setHttp2KeepAliveTimeout(IDLE_SECONDS)
                 .setUseAlpn(way.secure)
-                // an upgrade header to an old receiver without TLS is one more thing that can go wrong
+                // Do not attempt a cleartext HTTP/2 upgrade, which old servers may mishandle.
                 .setProtocolVersion(way.secure ? HttpVersion.HTTP_2 : HttpVersion.HTTP_1_1);
         if (!way.tls.trusted().isEmpty()) {
             options.setTrustOptions(new PemTrustOptions().addCertValue(Buffer.buffer(way.tls.trusted())));
@@ -140,7 +139,7 @@ public final class HttpSender implements AutoCloseable {
         return client;
     }
 
-    /// Without the path, where a receiver's key may stand.
+    /// Describes a failure without the URL path, which may contain a secret.
     private static String inWords(Throwable failure, Post post) {
         String message = failure.getMessage() == null ? "" : ": " + failure.getMessage();
         String path = post.to().url().getRawPath();

@@ -1,13 +1,13 @@
 package io.pgbaton.notifier.post;
 
-/// What is special about TLS to one receiver, each as the text of a PEM file, empty where nothing is: `trusted` are the
-/// authorities that count instead of the Java runtime's, `certificate` and `key` what the notifier shows of itself.
+/// The TLS settings of one receiver as PEM text, each empty if unset. `trusted` replaces the JVM's trust store.
+/// `certificate` and `key` are the client credentials.
 public record HttpTls(String trusted, String certificate, String key) {
 
     public static final HttpTls USUAL = new HttpTls("", "", "");
 
     @Override
     public String toString() {
-        return equals(USUAL) ? "usual TLS" : "TLS of its own";
+        return equals(USUAL) ? "default TLS" : "custom TLS";
     }
 }

@@ -5,7 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/// A request by which a receiver is told something.
+/// An HTTP POST request to a receiver.
 public record Post(HttpAddress to, Map<String, String> headers, String body) {
 
     private static final String CONTENT_TYPE = "content-type";
@@ -31,7 +31,7 @@ public record Post(HttpAddress to, Map<String, String> headers, String body) {
         return new Post(to, all, body);
     }
 
-    /// Headers may hold keys.
+    /// Omits the headers, which may contain secrets.
     @Override
     public String toString() {
         return "POST " + to;

@@ -20,9 +20,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
-/// One request under way: sent once, to the first of the checked addresses that takes a connection. Of the
-/// answer the beginning is read, and a long one cut off: nobody can fill the memory or keep a delivery busy
-/// with an endless body. All of it happens on one event loop.
+/// A request in flight. It is sent once, to the first validated address that accepts a connection. Long responses
+/// are truncated, so an endless body cannot exhaust memory or stall the delivery. All methods run on one event
+/// loop.
 final class PostInFlight {
 
     private final Post post;
@@ -37,8 +37,8 @@ final class PostInFlight {
         this.vertx = vertx;
     }
 
-    /// The answer, or why there is none: a `TimeoutException` when it has not come in time. A status counts also when
-    /// the rest does not come.
+    /// Returns the response, or fails with a `TimeoutException` if none arrives in time. A status code counts even
+    /// if the body is incomplete.
     CompletableFuture<HttpAnswer> answer() {
         return answer;
     }
@@ -58,12 +58,12 @@ final class PostInFlight {
         });
     }
 
-    /// To this address, whatever its name leads to by now; TLS still asks for the name.
+    /// Connects to the validated address without resolving the name again. TLS still verifies the host name.
     private Future<HttpResponse<Void>> send(WebClient client, InetAddress address) {
         try {
             return prepared(client, address).sendBuffer(Buffer.buffer(post.body()));
         } catch (RuntimeException e) {
-            // a header that HTTP cannot carry, a key that is none
+            // For example, an illegal header value or an invalid private key.
             return Future.failedFuture(e);
         }
     }
@@ -82,22 +82,22 @@ final class PostInFlight {
         return prepared;
     }
 
-    /// What the client does at each step. It keeps request and answer to itself until the end of the body,
-    /// which may never come.
+    /// Intercepts the client's phases to capture the request and response. The client otherwise exposes them only
+    /// after the end of the body, which may never arrive.
     static void follow(HttpContext<?> step) {
         if (step.request().bodyCodec() instanceof AnswerBeginning beginning) {
             switch (step.phase()) {
                 case SEND_REQUEST -> beginning.post().connected(step.clientRequest());
                 case RECEIVE_RESPONSE -> beginning.post().head = step.clientResponse();
                 default -> {
-                    // nothing to remember
+                    // No state to capture.
                 }
             }
         }
         step.next();
     }
 
-    /// What nobody waits for any more is not sent.
+    /// Cancels the request if it timed out while connecting.
     private void connected(HttpClientRequest connected) {
         request = connected;
         if (answer.isDone()) {
@@ -105,7 +105,7 @@ final class PostInFlight {
         }
     }
 
-    /// What has not come of the answer does not matter.
+    /// Aborts the request and completes with whatever has been received.
     void cut() {
         if (!complete()) {
             answer.completeExceptionally(new TimeoutException());
@@ -115,7 +115,7 @@ final class PostInFlight {
         }
     }
 
-    /// False while there is no status.
+    /// Completes the response, or returns false if no status has been received.
     private boolean complete() {
         HttpClientResponse response = head;
         if (response != null) {

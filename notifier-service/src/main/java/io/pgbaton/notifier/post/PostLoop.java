@@ -13,9 +13,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
-/// How fast the notifier's HTTP client is when it does nothing else: `PostLoop URL POSTS`, for `./bench
-/// notify`. Prints requests in a second. They are as large as webhooks, and as many are under way as the
-/// notifier has for twenty receivers.
+/// Measures the raw throughput of the notifier's HTTP client for `./bench notify`. Run it as `PostLoop URL POSTS`;
+/// it prints requests per second. Request size and concurrency match webhooks to twenty receivers.
 public final class PostLoop {
 
     private static final int AT_ONCE = 80;
@@ -52,16 +51,16 @@ public final class PostLoop {
         AtomicInteger left = new AtomicInteger(posts);
         long begun = System.nanoTime();
         for (int i = 0; i < AT_ONCE; i++) {
-            // on an event loop: elsewhere an answer could be there and gone before anybody reads it
+            // Start on the event loop. Otherwise the response could arrive before its handler is set.
             loops.get(i % LOOPS).runOnContext(_ -> next(left, ended));
         }
         ended.await();
         return posts * 1e9 / (System.nanoTime() - begun);
     }
 
-    /// A request that fails at once would count for a fast one.
+    /// Aborts the run, because failed requests would inflate the rate.
     private static void giveUp(Throwable why) {
-        System.err.println("a request failed: " + why);
+        System.err.println("Request failed: " + why);
         Runtime.getRuntime().halt(1);
     }
 

@@ -6,7 +6,7 @@ import java.time.Instant;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 
-/// The header `Retry-After`: seconds or a date. Never believed for longer than a day.
+/// Parses the `Retry-After` header, which holds seconds or a date. The delay is capped at one day.
 final class RetryAfter {
 
     private static final Duration LONGEST = Duration.ofDays(1);

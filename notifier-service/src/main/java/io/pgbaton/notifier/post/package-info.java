@@ -1,5 +1,4 @@
-/// Requests to receivers outside, over HTTP: to checked addresses only, and no answer is read for longer than it
-/// matters.
+/// HTTP clients for receivers, with address checks against request forgery and limits on response size and time.
 @NullMarked
 package io.pgbaton.notifier.post;
 

@@ -7,8 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// What clusters are called besides their names, such as `team: payments`. Of two that say something else about
-/// one cluster the later counts.
+/// Assigns labels such as `team: payments` to clusters by name pattern. If rules conflict, the later one wins.
 public record ClusterLabels(List<Labelled> all) {
 
     public static final ClusterLabels NONE = new ClusterLabels(List.of());
@@ -30,14 +29,14 @@ public record ClusterLabels(List<Labelled> all) {
         return labels;
     }
 
-    /// Those of an event's cluster, by what is said here or by the event itself. What is said here counts before.
+    /// Merges the event's labels with the configured ones, which take precedence.
     public Map<String, String> of(ClusterEvent event) {
         Map<String, String> labels = new HashMap<>(event.labels());
         labels.putAll(of(event.cluster()));
         return labels;
     }
 
-    /// Whether the cluster of an event has all of these.
+    /// Whether the event's cluster has all of the required labels.
     public boolean has(ClusterEvent event, Map<String, String> wanted) {
         return wanted.isEmpty() || of(event).entrySet().containsAll(wanted.entrySet());
     }

@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 
-/// Who is told when nobody has taken an incident on `after` some time.
+/// The receivers to notify if an incident is still unacknowledged `after` the first notification.
 public record Escalation(Duration after, List<Target> to) {
 
     private static final Duration AGAIN = Duration.ofSeconds(30);
@@ -14,11 +14,11 @@ public record Escalation(Duration after, List<Target> to) {
         to = List.copyOf(to);
     }
 
-    /// Whether its time has come, so long `after` the first of those who are told at once was `told`. While none
-    /// of them was, for the hour or a silence, that is asked again.
+    /// Decides whether the escalation is due. While the first notification is delayed by active hours or a silence,
+    /// the decision is rechecked periodically.
     public static Verdict due(Instant told, Duration after, Instant now) {
         Instant again = now.plus(AGAIN);
         Instant due = told.isBefore(again) ? told.plus(after) : again;
-        return due.isAfter(now) ? new Verdict.Later(due, "nobody has had the time to take it on") : new Verdict.Tell();
+        return due.isAfter(now) ? new Verdict.Later(due, "the escalation delay has not elapsed") : new Verdict.Tell();
     }
 }

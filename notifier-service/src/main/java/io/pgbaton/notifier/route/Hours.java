@@ -7,8 +7,8 @@ import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.util.Set;
 
-/// When somebody wants to be told: from a time of day to another, on these days, by the clocks of a zone. Hours that
-/// end before they begin go over midnight, and belong to the day on which they began.
+/// The days and times, in a time zone, during which a subscription sends notifications. A range that ends before it
+/// starts spans midnight and belongs to the day on which it starts.
 public record Hours(Set<DayOfWeek> days, LocalTime from, LocalTime to, ZoneId zone) {
 
     private static final int A_WEEK_AND_A_DAY = 8;
@@ -16,14 +16,14 @@ public record Hours(Set<DayOfWeek> days, LocalTime from, LocalTime to, ZoneId zo
     public Hours {
         days = Set.copyOf(days);
         if (days.isEmpty()) {
-            throw new IllegalArgumentException("hours without a day never begin");
+            throw new IllegalArgumentException("Active hours require at least one day");
         }
     }
 
-    /// `now` while they last, else when they begin next.
+    /// Returns `now` during active hours, and otherwise their next start.
     public Instant next(Instant now) {
         ZonedDateTime here = now.atZone(zone);
-        // yesterday's may still last
+        // Start with yesterday, whose range may span midnight.
         for (int day = -1; day <= A_WEEK_AND_A_DAY; day++) {
             ZonedDateTime begins = here.toLocalDate().plusDays(day).atTime(from).atZone(zone);
             ZonedDateTime ends = here.toLocalDate()
@@ -34,6 +34,6 @@ public record Hours(Set<DayOfWeek> days, LocalTime from, LocalTime to, ZoneId zo
                 return begins.toInstant().isAfter(now) ? begins.toInstant() : now;
             }
         }
-        throw new IllegalStateException("no day of a week is one of " + days);
+        throw new IllegalStateException("No active hours found for the days " + days);
     }
 }

@@ -4,19 +4,19 @@ import io.pgbaton.notifier.incident.Incident;
 import java.util.List;
 import java.util.Optional;
 
-/// What is known when a delivery is due: the incident it is about as it stands now, the `others` in its cluster
-/// that may be its cause, what its target knows of it, and the silences.
+/// The inputs for deciding on a due delivery: its incident's current state, the cluster's `others` that may inhibit
+/// it, whether the receiver was notified, and the active silences.
 public record IncidentFacts(
         Optional<Incident> incident, List<Incident> others, Hearing hearing, List<Silence> silences) {
 
     public enum Hearing {
-        /// It was told that the incident began.
+        /// The receiver was notified that the incident opened.
         HEARD,
-        /// It wanted to hear that, and was not told.
+        /// The receiver subscribed to the opening event but was not notified.
         MISSED,
-        /// It did not ask for that.
+        /// The receiver did not subscribe to the opening event.
         NOT_ASKED,
-        /// It would have been told had nobody taken it on.
+        /// The receiver is an escalation or fallback receiver that was not needed.
         SPARED
     }
 

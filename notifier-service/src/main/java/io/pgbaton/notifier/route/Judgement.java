@@ -9,11 +9,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
-/// Whether people are told of something at the moment that it is due. Much may have happened since it was sent on its
-/// way: it is over, it came back, somebody silenced it, or it turned out to be a consequence of something else.
+/// Decides whether to send, postpone or drop a notification when it is due. Since it was queued, the incident may
+/// have been resolved, reopened, silenced or inhibited.
 public record Judgement(IncidentFacts situation, Instant now) {
 
-    /// How often what holds something back is looked at again.
+    /// How often a postponed notification is re-evaluated.
     private static final Duration AGAIN = Duration.ofSeconds(30);
 
     private static final Duration TOGETHER = Duration.ofMinutes(5);
@@ -30,16 +30,17 @@ public record Judgement(IncidentFacts situation, Instant now) {
         if (notice.turn() == Turn.ESCALATES
                 && !isUrgent(notice)
                 && incident.filter(this::mayComeBack).isPresent()) {
-            return later(now.plus(AGAIN), "it is over, and may come back");
+            return later(now.plus(AGAIN), "the incident is resolved but may reopen");
         }
         return noNews(notice)
                 .<Verdict>map(Verdict.Never::new)
                 .or(() -> incident.flatMap(one -> Causes.of(one, situation.others(), now))
-                        .map(cause -> later(now.plus(AGAIN), "a consequence of " + cause.key())))
+                        .map(cause -> later(now.plus(AGAIN), "inhibited by " + cause.key())))
                 .orElse(new Verdict.Tell());
     }
 
-    /// Whether it gets a line in a digest: all does that nobody silenced, and the end of what began before that.
+    /// Decides whether an event is listed in a digest. Silenced events are omitted, except for the resolution or
+    /// acknowledgment of an incident that predates the silence.
     public Verdict ofLine(Notice notice) {
         return silence(notice)
                 .filter(silence -> !notice.turn().calms() || !beganBefore(silence))
@@ -66,26 +67,26 @@ public record Judgement(IncidentFacts situation, Instant now) {
         return over ? new Verdict.Never(silence.inWords()) : later(silence.until(), silence.inWords());
     }
 
-    /// What comes back soon is the same incident, and has no other escalation.
+    /// An incident that reopens keeps its ID and gets no second escalation, so the first one must be kept.
     private boolean mayComeBack(Incident incident) {
         Instant over = incident.course().over();
         return incident.isOver() && over != null && now.isBefore(over.plus(TOGETHER));
     }
 
-    /// Why nobody has to hear of it any more.
+    /// Returns the reason why the notification is obsolete, if it is.
     private Optional<String> noNews(Notice notice) {
         Optional<Incident.Status> status = situation.incident().map(Incident::status);
         if (notice.turn() == Turn.ESCALATES) {
             return status.equals(Optional.of(Incident.Status.OPEN))
                     ? Optional.empty()
-                    : Optional.of("somebody has taken it on, or it is over");
+                    : Optional.of("the incident is acknowledged or resolved");
         }
         if (isPast(notice)) {
-            return Optional.of("it was over before anybody was told");
+            return Optional.of("the incident was resolved before the notification was due");
         }
         boolean heard = situation.hearing() == IncidentFacts.Hearing.HEARD;
         return heard && notice.turn() == Turn.UPDATES && !isUrgent(notice)
-                ? Optional.of("told already")
+                ? Optional.of("the receiver was already notified")
                 : Optional.empty();
     }
 
@@ -93,24 +94,24 @@ public record Judgement(IncidentFacts situation, Instant now) {
         boolean last = incident.isOver()
                 && incident.latest().id().equals(notice.event().id());
         if (notice.turn() == Turn.RESOLVES && !last) {
-            return new Verdict.Never("it came back");
+            return new Verdict.Never("the incident reopened");
         }
         return switch (situation.hearing()) {
             case HEARD -> new Verdict.Tell();
-            case SPARED -> new Verdict.Never("it was not escalated");
-            // that there is a new primary is told in any case
+            case SPARED -> new Verdict.Never("the incident was not escalated");
+            // A new primary is reported even if the loss was not.
             case MISSED ->
                 silence.<Verdict>map(one -> new Verdict.Never(one.inWords()))
                         .orElse(
                                 isUrgent(notice)
                                         ? new Verdict.Tell()
-                                        : new Verdict.Never("nobody was told that it began"));
+                                        : new Verdict.Never("the receiver was not notified of the incident"));
             case NOT_ASKED ->
                 silence.<Verdict>map(one -> new Verdict.Never(one.inWords())).orElse(new Verdict.Tell());
         };
     }
 
-    /// A failover is told also when it is over.
+    /// Urgent incidents, such as a failover, are notified even if they are already resolved.
     private boolean isPast(Notice notice) {
         return notice.turn() != Turn.PASSES
                 && !isUrgent(notice)

@@ -8,13 +8,13 @@ import io.pgbaton.notifier.matching.Glob;
 import java.util.List;
 import java.util.Map;
 
-/// Which events a subscription wants: any of the kinds, of any of the clusters, at or above a severity. Kinds
-/// are patterns over names, so an event of a kind this version does not know is routed like any other.
+/// Selects events by type, cluster, minimum severity and labels. Types are matched by name pattern, so event types
+/// unknown to this version are routed like any other.
 public record Match(List<Glob> events, List<Glob> clusters, Severity minimum, Labels labels) {
 
     public static final Match EVERYTHING = new Match(List.of(Glob.ANY), List.of(Glob.ANY), Severity.INFO, Labels.ANY);
 
-    /// Which labels its clusters have, by what is known of them.
+    /// The required labels, and the rules that assign labels to clusters.
     public record Labels(Map<String, String> wanted, ClusterLabels known) {
 
         public static final Labels ANY = new Labels(Map.of(), ClusterLabels.NONE);
@@ -33,7 +33,7 @@ public record Match(List<Glob> events, List<Glob> clusters, Severity minimum, La
         return isAbout(event) && wants(event.subject().kind(), event.outcome().severity());
     }
 
-    /// Whether it hears of the incident that this is about: of any event that can begin it.
+    /// Whether this matches any event that can open the notice's incident.
     public boolean concerns(Notice notice) {
         return isAbout(notice.event())
                 && IncidentKind.named(notice.key().what()).stream()
@@ -42,7 +42,8 @@ public record Match(List<Glob> events, List<Glob> clusters, Severity minimum, La
                                 wants(begin.wireName(), notice.isFinding() ? found(notice) : begin.severity()));
     }
 
-    /// While nobody knows how bad a finding was, all who may have heard of it hear that it is over.
+    /// If a finding's original severity is unknown, assumes the highest, so that every receiver that may have been
+    /// alerted gets the resolution.
     private static Severity found(Notice notice) {
         return notice.outset() == null && notice.turn().calms() ? Severity.CRITICAL : notice.severity();
     }

@@ -9,10 +9,12 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// How one receiver that people read is spoken to: about one cluster at once, about many at the same time in one
-/// message.
-/// `alone` is when each cluster was told of last, `gathering` until when what comes is gathered, `together` when many
-/// were told of last.
+/// The grouping state of one human-facing receiver. An alert for a single cluster is sent immediately, and
+/// simultaneous alerts for many clusters are grouped into one message.
+///
+/// @param sentIndividually when each cluster's last individual message was sent
+/// @param groupWaitUntil until when alerts are being collected
+/// @param lastGroupSent when the last grouped message was sent
 public record PageRhythm(
         Map<ClusterId, Instant> alone,
         @Nullable Instant gathering,
@@ -20,13 +22,13 @@ public record PageRhythm(
 
     public static final PageRhythm QUIET = new PageRhythm(Map.of(), null, null);
 
-    /// As many clusters are still told of one by one.
+    /// Up to this many clusters are notified individually.
     public static final int FEW = 3;
 
     private static final Duration GATHER = Duration.ofSeconds(5);
     private static final Duration APART = Duration.ofSeconds(10);
     private static final Duration BETWEEN = Duration.ofMinutes(1);
-    /// A little more than the second attempt waits.
+    /// Slightly longer than the delay before the second attempt.
     private static final Duration AGAIN = Duration.ofSeconds(6);
 
     private static final Duration SAME_STORY = Duration.ofMinutes(10);
@@ -41,7 +43,7 @@ public record PageRhythm(
 
     public record Wait(Instant until) implements Way {}
 
-    /// With all others that are due.
+    /// Send together with all other due deliveries.
     public record Together() implements Way {}
 
     public Way way(ClusterId cluster, Instant now) {
@@ -56,7 +58,7 @@ public record PageRhythm(
         return alone.containsKey(cluster) || !others ? new Alone() : new Wait(now.plus(GATHER));
     }
 
-    /// What holds from the moment that this way is gone.
+    /// Returns the state after taking the action for one cluster.
     public PageRhythm going(Way way, ClusterId cluster, Instant now) {
         return switch (way) {
             case Alone _ -> toldAlone(cluster, now);
@@ -65,9 +67,9 @@ public record PageRhythm(
         };
     }
 
-    /// How those go that have come together: one by one when they are few, also with those that were told of just
-    /// before. Who comes together while others are being told of waits for the next message: however slowly they
-    /// come, there is one a minute at most.
+    /// Decides how to send a collected group. It is sent as individual messages if it covers few clusters, counting
+    /// those notified recently. Otherwise at most one grouped message is sent per minute, however slowly alerts
+    /// arrive.
     public Way way(Set<ClusterId> clusters, Instant now) {
         if (way(clusters.iterator().next(), now) instanceof Wait wait) {
             return wait;
@@ -81,7 +83,7 @@ public record PageRhythm(
         return all.size() <= (together == null ? FEW : 1) ? new Alone() : new Together();
     }
 
-    /// What holds from the moment that they go this way.
+    /// Returns the state after taking the action for a group.
     public PageRhythm going(Way way, Set<ClusterId> clusters, Instant now) {
         return switch (way) {
             case Together _ -> toldTogether(now);
@@ -95,7 +97,7 @@ public record PageRhythm(
         };
     }
 
-    /// Few enough: nothing is the matter any more, if it was.
+    /// Records an individual message, which ends grouping.
     public PageRhythm toldAlone(ClusterId cluster, Instant now) {
         Map<ClusterId, Instant> told = new HashMap<>(alone);
         told.values().removeIf(before -> before.isBefore(now.minus(SAME_STORY)));
@@ -107,7 +109,7 @@ public record PageRhythm(
         return new PageRhythm(Map.of(), null, now);
     }
 
-    /// The message about many did not arrive: it is made again when all of them are due again.
+    /// Returns the state after a grouped message failed. It is rebuilt when all of its deliveries are due again.
     public PageRhythm failed(Instant now) {
         return toldTogether(now.minus(BETWEEN).plus(AGAIN));
     }

@@ -12,16 +12,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// The deliveries an event makes.
+/// Routes events to receivers according to the subscriptions.
 public record Routing(List<Subscription> subscriptions, ClusterLabels labels) {
 
-    /// Where a `delivery_exhausted` event names the target that could not be reached.
+    /// The data field of a `delivery_exhausted` event that names the failed receiver.
     public static final String FAILED_TARGET = "target";
 
-    /// What the log calls an escalation, behind the name of its subscription.
+    /// The suffix of the subscription name that marks an escalation in the delivery log.
     private static final String ESCALATED = " (escalated)";
 
-    /// Likewise for who is told instead of somebody else.
+    /// The suffix that marks a fallback delivery.
     private static final String INSTEAD = " (instead)";
 
     public Routing(List<Subscription> subscriptions) {
@@ -47,19 +47,19 @@ public record Routing(List<Subscription> subscriptions, ClusterLabels labels) {
                 .map(target -> Delivery.of(notice, subscription.name(), target));
     }
 
-    /// Whoever was told that something is wrong also hears that it is over, though he did not ask for that kind
-    /// of event.
+    /// A receiver that is notified of an incident also gets its resolution, even if that event type does not match.
     private static boolean isWanted(Match match, Notice notice, Target target) {
         return match.accepts(notice.event())
                 || (target.followsIncidents() && notice.turn().calms() && match.concerns(notice));
     }
 
-    /// For those who hear of it only when nobody takes it on.
+    /// Returns the deliveries to escalation receivers.
     private static Stream<Delivery> later(Subscription subscription, Notice notice) {
         if (subscription.escalation().isEmpty() || notice.incident().isEmpty()) {
             return Stream.empty();
         }
-        // what begins with less than he asked for may come to more: whether he was told is asked when it is due
+        // An incident may open with a non-matching event and get worse. Whether it was notified is checked when it
+        // is due.
         boolean begins = notice.turn() == Turn.OPENS
                 && (subscription.match().accepts(notice.event())
                         || subscription.match().concerns(notice));
@@ -73,7 +73,7 @@ public record Routing(List<Subscription> subscriptions, ClusterLabels labels) {
                 .map(target -> Delivery.of(said, subscription.name() + ESCALATED, target));
     }
 
-    /// Whoever was told instead that something is wrong also hears that it is over.
+    /// Returns the acknowledgment or resolution for fallback receivers, which may have been alerted.
     private static Stream<Delivery> over(Subscription subscription, Notice notice) {
         boolean calms = notice.turn().calms() && !notice.incident().isEmpty();
         if (subscription.fallback().isEmpty() || !calms || !subscription.match().concerns(notice)) {
@@ -85,12 +85,12 @@ public record Routing(List<Subscription> subscriptions, ClusterLabels labels) {
                 .map(target -> Delivery.of(notice, subscription.name() + INSTEAD, target));
     }
 
-    /// After how many failed attempts others are told instead; 0: there are none.
+    /// Returns the number of failed attempts that triggers the fallback, or 0 if there is none.
     public int patience(Delivery delivery) {
         return fallback(delivery).map(Subscription.Fallback::after).orElse(0);
     }
 
-    /// What others are told when a delivery keeps failing.
+    /// Returns the deliveries to the fallback receivers of a failing delivery.
     public List<Delivery> instead(Delivery failed) {
         return fallback(failed).stream()
                 .flatMap(fallback -> fallback.to().stream())
@@ -105,14 +105,14 @@ public record Routing(List<Subscription> subscriptions, ClusterLabels labels) {
                 : subscription(delivery).flatMap(Subscription::fallback);
     }
 
-    /// Whether the event by itself is told to those who are told at once.
+    /// Whether the event itself matches the subscription, so that its regular receivers are notified.
     public boolean isTold(Delivery escalation) {
         return subscription(escalation)
                 .filter(subscription -> subscription.match().accepts(escalation.event()))
                 .isPresent();
     }
 
-    /// How long an escalation waits.
+    /// Returns the escalation delay, or zero if the delivery is not an escalation.
     public Duration delay(Delivery delivery) {
         return delivery.notice().turn() == Turn.ESCALATES
                 ? subscription(delivery)
@@ -122,7 +122,7 @@ public record Routing(List<Subscription> subscriptions, ClusterLabels labels) {
                 : Duration.ZERO;
     }
 
-    /// When its subscriber wants to be told: `now`, or later.
+    /// Returns `now`, or the next start of the subscription's active hours.
     public Instant hour(Delivery delivery, Instant now) {
         return subscription(delivery)
                 .flatMap(Subscription::hours)
@@ -130,13 +130,13 @@ public record Routing(List<Subscription> subscriptions, ClusterLabels labels) {
                 .orElse(now);
     }
 
-    /// Whether it is told in a digest, and not by itself.
+    /// Whether the delivery belongs in a digest instead of a separate message.
     public boolean isForDigest(Delivery delivery) {
         return delivery.subscription().equals(plain(delivery.subscription()))
                 && subscription(delivery).flatMap(Subscription::digest).isPresent();
     }
 
-    /// What it means that a target was not told of an incident.
+    /// Classifies a receiver that was not notified of the incident.
     public IncidentFacts.Hearing missed(Delivery delivery) {
         if (!delivery.subscription().equals(plain(delivery.subscription()))) {
             return IncidentFacts.Hearing.SPARED;
@@ -151,27 +151,27 @@ public record Routing(List<Subscription> subscriptions, ClusterLabels labels) {
         return subscriptions.stream().filter(each -> each.name().equals(name)).findFirst();
     }
 
-    /// The subscription that an escalation, or who is told instead of somebody, is for.
+    /// Strips the escalation and fallback suffixes from a subscription name.
     public static String plain(String name) {
         String known = name.endsWith(INSTEAD) ? name.substring(0, name.length() - INSTEAD.length()) : name;
         return known.endsWith(ESCALATED) ? known.substring(0, known.length() - ESCALATED.length()) : known;
     }
 
-    /// Whether a receiver hears of such an incident.
+    /// Whether any subscription routes the notice's incident to the receiver.
     public boolean concerns(Notice notice, Target target) {
         return subscriptions.stream()
                 .anyMatch(subscription -> subscription.to().contains(target)
                         && subscription.match().concerns(notice));
     }
 
-    /// A receiver that cannot be reached is not told so: the others are.
+    /// Whether the event reports a failed delivery to this same receiver. Only other receivers are notified.
     private static boolean isAboutItself(ClusterEvent event, Target target) {
         return isAboutDeliveries(event)
                 && target.toString().equals(event.outcome().data().get(FAILED_TARGET));
     }
 
-    /// True for an event about a failed notification. Its own failure makes no further event, or two dead
-    /// receivers would report each other for ever.
+    /// Whether the event reports a failed delivery. Failing to deliver it emits no further event, because two
+    /// failing receivers would otherwise report each other forever.
     public static boolean isAboutDeliveries(ClusterEvent event) {
         return event.subject().kind().equals(EventKind.DELIVERY_EXHAUSTED.wireName());
     }

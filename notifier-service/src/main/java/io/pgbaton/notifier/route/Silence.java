@@ -12,12 +12,14 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 
-/// A time in which people are not told of something: maintenance, or a fault that is known.
+/// Suppresses matching notifications for a period, such as during maintenance or a known fault.
 public record Silence(String id, Scope scope, Instant from, Instant until, Because because) {
 
-    /// Which clusters and which incidents or events, by their names. `sideEffects`: only what operators' work
-    /// does to servers, neither its result nor a lost primary. `labels` are conditions on the labels of alerts
-    /// besides, of a silence that was made at Alertmanager.
+    /// What a silence matches: name patterns for clusters and for incident or event types.
+    ///
+    /// @param sideEffects match only the side effects of an operator request on servers, not its result or a lost
+    ///   primary
+    /// @param labels additional label matchers of a silence imported from Alertmanager
     public record Scope(Glob clusters, Glob what, boolean sideEffects, List<LabelMatcher> labels) {
 
         public Scope {
@@ -29,17 +31,17 @@ public record Silence(String id, Scope scope, Instant from, Instant until, Becau
         }
     }
 
-    /// Who wanted it, and why.
+    /// The user who created the silence, and the reason.
     public record Because(String by, String reason) {}
 
-    /// While an operator's request is carried out, what it does to servers is no news.
+    /// Creates the silence that suppresses the side effects of an operator request in progress.
     public static Silence during(RequestId request, ClusterId cluster, Instant from, Instant until) {
         return new Silence(
                 "request_" + request.value(),
                 new Scope(new Glob(cluster.name()), Glob.ANY, true),
                 from,
                 until,
-                new Because("pgbaton", "request " + request.value() + " is carried out"));
+                new Because("pgbaton", "request " + request.value() + " is in progress"));
     }
 
     public boolean covers(Notice notice, Instant now) {
@@ -64,7 +66,7 @@ public record Silence(String id, Scope scope, Instant from, Instant until, Becau
         return scope.labels.stream().allMatch(matcher -> matcher.matches(labels));
     }
 
-    /// A finding has lasted for longer than a request's doings do.
+    /// Findings are not side effects, because they open only after a problem has lasted longer than a request does.
     private static boolean isSideEffect(Notice notice) {
         return notice.turn() != Turn.PASSES
                 && !notice.isFinding()

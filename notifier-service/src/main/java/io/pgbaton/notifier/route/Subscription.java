@@ -5,8 +5,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/// Somebody's wish to hear of something: at any time unless he has `hours`, and at once unless he wants a
-/// `digest` that often.
+/// A route from matching events to receivers. `hours` restricts when notifications are sent, and `digest` replaces
+/// them with a periodic summary.
 public record Subscription(
         String name,
         Match match,
@@ -16,7 +16,7 @@ public record Subscription(
         Optional<Fallback> fallback,
         Optional<Duration> digest) {
 
-    /// One who hears of everything at once, by nobody else.
+    /// Creates a subscription without a fallback or a digest.
     public Subscription(
             String name, Match match, List<Target> to, Optional<Hours> hours, Optional<Escalation> escalation) {
         this(name, match, to, hours, escalation, Optional.empty(), Optional.empty());
@@ -26,7 +26,7 @@ public record Subscription(
         to = List.copyOf(to);
     }
 
-    /// Who is told when a receiver has failed `after` times for one message, or does not take it.
+    /// The receivers to notify when a delivery has failed `after` times or is refused.
     public record Fallback(int after, List<Target> to) {
 
         public Fallback {

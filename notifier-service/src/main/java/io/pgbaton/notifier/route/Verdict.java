@@ -2,12 +2,12 @@ package io.pgbaton.notifier.route;
 
 import java.time.Instant;
 
-/// Whether somebody is told now.
+/// The decision whether to send a notification.
 public sealed interface Verdict {
 
     record Tell() implements Verdict {}
 
-    /// Asked again at `at`.
+    /// Evaluate again at `at`.
     record Later(Instant at, String why) implements Verdict {}
 
     record Never(String why) implements Verdict {}

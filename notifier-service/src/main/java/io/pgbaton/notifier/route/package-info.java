@@ -1,4 +1,4 @@
-/// Which event goes where. Pure: the same event and the same subscriptions give the same deliveries.
+/// Pure routing and suppression rules: matchers, silences, active hours, escalation and grouping windows.
 @NullMarked
 package io.pgbaton.notifier.route;
 

@@ -13,9 +13,8 @@ import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Keeps what is subscribed through REST the same in all instances. The table counts; each instance has a copy beside
-/// it, so that it knows its subscribers while the database is away, and so that a new or restored database gets them
-/// back.
+/// Keeps the API-managed subscriptions consistent across instances. The table is authoritative. Each instance also
+/// keeps a local copy, which it uses during a database outage and to repopulate a new or restored database.
 public final class SharedBook {
 
     private static final Logger LOG = LoggerFactory.getLogger(SharedBook.class);
@@ -25,7 +24,7 @@ public final class SharedBook {
     private final SubscriptionsWatch watch;
     private final SharedCopy copy;
 
-    /// `folder` is for the copy. What it has is in force from now on.
+    /// Creates the store and activates the local copy in `directory`, if there is one.
     public SharedBook(Database database, BufferedDeliveryLog deliveryLog, SubscriptionsWatch watch, Path folder) {
         this.table = new SharedTable(database);
         this.deliveryLog = deliveryLog;
@@ -41,19 +40,20 @@ public final class SharedBook {
         return watch;
     }
 
-    /// What becomes of a wish to change them.
+    /// The result of a change request.
     public sealed interface Result {}
 
-    /// `now` is what holds, or would hold after a dry run; `all` is that with what the file has.
+    /// The resulting API-managed subscriptions, and `all` of them combined with the file. A dry run does not store
+    /// them.
     public record Changed(SharedSubscriptions now, Subscriptions all) implements Result {}
 
-    /// Somebody else has changed them: `edition` is his.
+    /// The subscriptions were modified concurrently. `edition` is the current one.
     public record Outdated(long edition) implements Result {}
 
-    /// `edition` is the one that the change was made for; empty: whichever there is.
+    /// A change that is conditional on `edition`, or unconditional if that is empty.
     public record Wish(OptionalLong edition, UnaryOperator<SharedSubscriptions> change, boolean dryRun) {}
 
-    /// All of it is right together with the file of this instance, or nothing changes.
+    /// Validates the change together with this instance's file and applies it atomically.
     public synchronized Result change(Wish wish, String by) throws LogUnavailable, InvalidSubscriptions {
         SharedSubscriptions known = table.latest();
         if (wish.edition().isPresent() && wish.edition().getAsLong() != known.edition()) {
@@ -65,13 +65,13 @@ public final class SharedBook {
             if (!table.save(next, by)) {
                 return new Outdated(table.latest().edition());
             }
-            LOG.info("{} has changed what is subscribed through REST: edition {}", by, next.edition());
+            LOG.info("{} updated the API-managed subscriptions to edition {}", by, next.edition());
             adopt(next);
         }
         return new Changed(next, all);
     }
 
-    /// Takes over what another instance has changed. Now and then.
+    /// Loads changes made by other instances. Called periodically.
     public synchronized void look() {
         if (!deliveryLog.isAvailable()) {
             return;
@@ -81,7 +81,7 @@ public final class SharedBook {
             SharedSubscriptions here = watch.shared();
             if (there.edition() < here.edition()) {
                 LOG.warn(
-                        "the history database has edition {} of what is subscribed through REST, and gets {} back",
+                        "The history database has outdated edition {} of the API-managed subscriptions; restoring edition {}",
                         there.edition(),
                         here.edition());
                 table.save(here, "pgbaton");

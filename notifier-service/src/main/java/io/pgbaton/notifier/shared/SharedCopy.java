@@ -9,8 +9,8 @@ import java.nio.file.StandardCopyOption;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// A file with what was subscribed through REST, for a start while the history database is away. No secret stands in
-/// it: subscriptions only refer to them.
+/// A local copy of the API-managed subscriptions, for starting while the history database is unavailable. It
+/// contains references to secrets, never their values.
 final class SharedCopy {
 
     private static final Logger LOG = LoggerFactory.getLogger(SharedCopy.class);
@@ -26,19 +26,19 @@ final class SharedCopy {
         try {
             return SharedText.read(Files.readString(file)).orElseGet(() -> {
                 LOG.warn(
-                        "{} cannot be used: what was subscribed through REST is in force when the database is there",
+                        "Failed to parse {}; API-managed subscriptions are inactive until the history database is available",
                         file);
                 return SharedSubscriptions.NONE;
             });
         } catch (NoSuchFileException e) {
             return SharedSubscriptions.NONE;
         } catch (IOException e) {
-            LOG.warn("{} cannot be read ({})", file, e.toString());
+            LOG.warn("Failed to read {}: {}", file, e.toString());
             return SharedSubscriptions.NONE;
         }
     }
 
-    /// The old one or the new one is there at any moment.
+    /// Replaces the file atomically.
     void write(SharedSubscriptions subscriptions) {
         Path fresh = file.resolveSibling(NAME + ".new");
         try {
@@ -46,8 +46,8 @@ final class SharedCopy {
             Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         } catch (IOException e) {
             LOG.warn(
-                    "{} cannot be written: should the history database be away at the next start, what was subscribed"
-                            + " through REST is not known then; pgbaton.notifier.state names a folder for it ({})",
+                    "Failed to write {}: {}. API-managed subscriptions will be missing if the notifier restarts while the"
+                            + " history database is unavailable. Set pgbaton.notifier.state to a writable directory",
                     file,
                     e.toString());
         }

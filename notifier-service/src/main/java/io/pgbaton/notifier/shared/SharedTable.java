@@ -7,7 +7,7 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 
-/// The table of what was subscribed through REST: a row for each edition.
+/// The `subscriptions` table, with one row per edition of the API-managed subscriptions.
 final class SharedTable {
 
     private static final int KEPT = 100;
@@ -31,10 +31,10 @@ final class SharedTable {
     private static SharedSubscriptions read(String document) throws SQLException {
         return SharedText.read(document)
                 .orElseThrow(
-                        () -> new SQLException("notifier.subscriptions has a row that is no list of subscriptions"));
+                        () -> new SQLException("Invalid subscriptions document in notifier.subscriptions"));
     }
 
-    /// False when somebody was faster: his is the edition that this was to be, or a later one.
+    /// Stores an edition. Returns false if the same or a later edition already exists.
     boolean save(SharedSubscriptions next, String by) throws LogUnavailable {
         return database.inTransaction(connection -> {
             try (PreparedStatement insert = connection.prepareStatement("""

@@ -7,7 +7,7 @@ import io.pgbaton.notifier.config.SharedSubscriptions;
 import java.io.UncheckedIOException;
 import java.util.Optional;
 
-/// What was subscribed through REST as JSON, for table and file. Templates keep their line ends.
+/// Serializes the API-managed subscriptions for the table and the local copy, preserving line breaks in templates.
 final class SharedText {
 
     private static final ObjectMapper JSON = JsonCodec.mapper();
@@ -18,11 +18,11 @@ final class SharedText {
         try {
             return JSON.writeValueAsString(subscriptions);
         } catch (JsonProcessingException e) {
-            throw new UncheckedIOException("cannot write subscriptions as JSON", e);
+            throw new UncheckedIOException("Failed to serialize the subscriptions", e);
         }
     }
 
-    /// Empty for something else.
+    /// Returns empty if the JSON is invalid.
     static Optional<SharedSubscriptions> read(String json) {
         try {
             return Optional.ofNullable(JSON.readValue(json, SharedSubscriptions.class));

@@ -1,4 +1,4 @@
-/// The subscriptions that were made through REST: one place that counts, and what each instance keeps of it.
+/// Storage for the API-managed subscriptions.
 @NullMarked
 package io.pgbaton.notifier.shared;
 

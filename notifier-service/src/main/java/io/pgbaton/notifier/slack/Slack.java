@@ -24,21 +24,20 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// A channel of Slack, by an incoming webhook. Its address is the key to it.
+/// A Slack channel, accessed through an incoming webhook. The URL is a secret.
 ///
-/// @param signingKeys what the Slack app signs its calls with that this webhook is of; with one there is a
-///     button to take an incident on
+/// @param signingKeys the signing secrets of the webhook's Slack app; if set, messages have an acknowledge button
 public record Slack(String name, HttpAddress address, List<Secret> signingKeys) implements HttpEndpoint, Answering {
 
     private static final int LONGEST_HEADER = 150;
-    /// Of 3,000, and a character can take five when it is escaped.
+    /// Slack allows 3,000 characters, and escaping can expand one character to five.
     private static final int LONGEST_SECTION = 2_900;
     private static final int MOST_FIELDS = 10;
     private static final int LONGEST_FIELD = 300;
     private static final int LONGEST_NAME = 80;
     private static final String TAKE_ON = "take_on";
     private static final String PAYLOAD = "payload=";
-    /// As Slack advises: a call that is older was kept by somebody.
+    /// Slack recommends rejecting older requests as replays.
     private static final Duration OLDEST_CALL = Duration.ofMinutes(5);
 
     public Slack {
@@ -73,9 +72,9 @@ public record Slack(String name, HttpAddress address, List<Secret> signingKeys) 
         }
         telling.link()
                 .ifPresent(page -> blocks.add(
-                        Map.of("type", "context", "elements", List.of(markdown("<" + page + "|more in pgbaton>")))));
+                        Map.of("type", "context", "elements", List.of(markdown("<" + page + "|View in pgbaton>")))));
         Map<String, Object> message = new LinkedHashMap<>();
-        // what a notification shows, and a reader that knows no blocks
+        // Fallback for push notifications and clients that cannot render blocks.
         message.put("text", escaped(said.title(), LONGEST_SECTION));
         message.put("blocks", blocks);
         return Post.json(address, message);
@@ -84,7 +83,7 @@ public record Slack(String name, HttpAddress address, List<Secret> signingKeys) 
     private static boolean isToBeTakenOn(Notice notice) {
         return switch (notice.turn()) {
             case OPENS, UPDATES, ESCALATES -> true;
-            // whoever takes note of a failover lets the next one come sooner
+            // Acknowledging a completed failover lets the next one start sooner.
             case RESOLVES -> notice.kind().filter(IncidentKind::isUrgent).isPresent();
             case ACKNOWLEDGES, PASSES -> false;
         };
@@ -99,10 +98,10 @@ public record Slack(String name, HttpAddress address, List<Secret> signingKeys) 
                 "value",
                 notice.incident().isEmpty() ? notice.key().text() : notice.incident(),
                 "text",
-                Map.of("type", "plain_text", "text", notice.turn() == Turn.RESOLVES ? "Taken note" : "I take this on"));
+                Map.of("type", "plain_text", "text", notice.turn() == Turn.RESOLVES ? "Acknowledge failover" : "Acknowledge"));
     }
 
-    /// What Slack sends when somebody presses a button: a form with one field of JSON.
+    /// Handles a button click, which Slack sends as a form with one JSON field.
     @Override
     public Heard hear(Call call, Instant now) {
         String time = call.header().apply("X-Slack-Request-Timestamp");
@@ -126,8 +125,8 @@ public record Slack(String name, HttpAddress address, List<Secret> signingKeys) 
                 return new Nothing();
             }
             JsonNode user = payload.path("user");
-            String name = user.path("username").asText(user.path("name").asText("somebody"));
-            return new TakenOn(incident, PrintableText.shortened(name, LONGEST_NAME) + " by Slack", now);
+            String name = user.path("username").asText(user.path("name").asText("unknown user"));
+            return new TakenOn(incident, PrintableText.shortened(name, LONGEST_NAME) + " via Slack", now);
         } catch (JsonProcessingException | IllegalArgumentException e) {
             return new Nothing();
         }
@@ -137,7 +136,7 @@ public record Slack(String name, HttpAddress address, List<Secret> signingKeys) 
         return Map.of("type", "mrkdwn", "text", text);
     }
 
-    /// Slack's own rule: these three, and no others. Cut so that the escaped text fits.
+    /// Escapes the three characters that Slack requires, truncating so that the escaped text fits.
     private static String escaped(String text, int longest) {
         int room = longest;
         String escaped = escaped(PrintableText.shortened(text, room));

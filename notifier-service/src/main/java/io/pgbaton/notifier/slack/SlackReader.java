@@ -9,7 +9,7 @@ import io.pgbaton.notifier.config.section.Section;
 import io.pgbaton.notifier.endpoint.Endpoint;
 import java.util.List;
 
-/// Reads a `slack` under `to`.
+/// Parses a `slack` entry under `to`.
 public final class SlackReader implements EndpointReader {
 
     private static final String KEY = "slack";
@@ -24,16 +24,16 @@ public final class SlackReader implements EndpointReader {
     @Override
     public List<KnownKey> keys() {
         return HttpAddressReader.keysWith(
-                KnownKey.text(KEY, "a reference to the address of an incoming webhook"),
+                KnownKey.text(KEY, "reference to the URL of an incoming webhook"),
                 KnownKey.texts(
                         SIGNING_SECRET,
-                        "references to the signing secret of the webhook's app, whose interactivity leads to"
-                                + " /api/v1/hooks/slack: messages get a button to take an incident on"));
+                        "references to the signing secret of a Slack app whose interactivity URL is"
+                                + " /api/v1/hooks/slack; adds an Acknowledge button to messages"));
     }
 
     @Override
     public List<Endpoint> read(Section to) throws InvalidSubscriptions {
-        // who knows the address may write to the channel: it is a secret
+        // The URL grants write access to the channel, so it must be a secret reference.
         secrets.referenced(to.at(KEY));
         return List.of(new Slack(
                 to.at("name").optionalText().orElse(KEY),

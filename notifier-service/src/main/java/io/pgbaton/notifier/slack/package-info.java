@@ -1,4 +1,4 @@
-/// The channel to Slack: a message of blocks.
+/// Receivers for chat and paging services, webhooks, templated HTTP requests, Kafka topics and local commands.
 @NullMarked
 package io.pgbaton.notifier.slack;
 

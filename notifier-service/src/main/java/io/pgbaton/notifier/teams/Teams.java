@@ -12,11 +12,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// A channel of Microsoft Teams, by a workflow that takes adaptive cards. Its address is the key to it.
+/// A Microsoft Teams channel, accessed through a workflow that accepts adaptive cards. The URL is a secret.
 public record Teams(String name, HttpAddress address) implements HttpEndpoint {
 
     private static final String CARD = "application/vnd.microsoft.card.adaptive";
-    /// A message may have 28 KB, and a character up to four bytes.
+    /// A message is limited to 28 KB, and a character can take four bytes.
     private static final int LONGEST_SENTENCE = 2_000;
     private static final int MOST_FACTS = 15;
     private static final int LONGEST_FACT = 200;
@@ -71,7 +71,7 @@ public record Teams(String name, HttpAddress address) implements HttpEndpoint {
         telling.link()
                 .ifPresent(page -> card.put(
                         "actions",
-                        List.of(Map.of("type", "Action.OpenUrl", "title", "More in pgbaton", "url", page.toString()))));
+                        List.of(Map.of("type", "Action.OpenUrl", "title", "View in pgbaton", "url", page.toString()))));
         return card;
     }
 

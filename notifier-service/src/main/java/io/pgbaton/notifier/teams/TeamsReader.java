@@ -9,7 +9,7 @@ import io.pgbaton.notifier.config.section.Section;
 import io.pgbaton.notifier.endpoint.Endpoint;
 import java.util.List;
 
-/// Reads a `teams` under `to`.
+/// Parses a `teams` entry under `to`.
 public final class TeamsReader implements EndpointReader {
 
     private static final String KEY = "teams";
@@ -23,12 +23,12 @@ public final class TeamsReader implements EndpointReader {
     @Override
     public List<KnownKey> keys() {
         return HttpAddressReader.keysWith(
-                KnownKey.text(KEY, "a reference to the address of a workflow that posts adaptive cards"));
+                KnownKey.text(KEY, "reference to the URL of a workflow that posts adaptive cards"));
     }
 
     @Override
     public List<Endpoint> read(Section to) throws InvalidSubscriptions {
-        // who knows the address may write to the channel: it is a secret
+        // The URL grants write access to the channel, so it must be a secret reference.
         secrets.referenced(to.at(KEY));
         return List.of(new Teams(
                 to.at("name").optionalText().orElse(KEY), new HttpAddressReader(secrets).read(to, to.at(KEY))));

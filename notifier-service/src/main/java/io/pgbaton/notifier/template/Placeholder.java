@@ -12,38 +12,38 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 
-/// What can be filled into a template, as `${title}`. `${data.NAME}` is what an event knows under that name, or
-/// nothing.
-@SuppressWarnings("ImmutableEnumChecker") // functions of values have no state
+/// The placeholders that a template can use, such as `${title}`. In addition, `${data.NAME}` is the event's data
+/// field of that name, or an empty string.
+@SuppressWarnings("ImmutableEnumChecker") // The functions are stateless.
 enum Placeholder {
     TITLE(
-            "one line: cluster, what happened, in a few words",
+            "one-line summary with the cluster and the event",
             telling -> Wording.of(event(telling)).title()),
-    DETAILS("a sentence", telling -> Wording.of(event(telling)).sentence()),
-    CLUSTER("its name", telling -> event(telling).cluster().name()),
-    NODE("its number, or nothing", telling -> {
+    DETAILS("description of the event", telling -> Wording.of(event(telling)).sentence()),
+    CLUSTER("cluster name", telling -> event(telling).cluster().name()),
+    NODE("node ID, or empty", telling -> {
         NodeId node = event(telling).subject().node();
         return node == null ? "" : node.toString();
     }),
-    EVENT("the event's name", telling -> event(telling).subject().kind()),
+    EVENT("event type", telling -> event(telling).subject().kind()),
     ID(
-            "of this message, the same each time it is tried",
+            "delivery ID, which is the same for every attempt",
             telling -> telling.delivery().id()),
     INCIDENT(
-            "the same for all that is about one thing that is wrong",
+            "incident key, which is the same for all messages about one problem",
             telling -> telling.notice().key().text()),
-    STATE("alerting, or ok when it is over", telling -> telling.notice().turn() == Turn.RESOLVES ? "ok" : "alerting"),
+    STATE("alerting, or ok when resolved", telling -> telling.notice().turn() == Turn.RESOLVES ? "ok" : "alerting"),
     SEVERITY(
             "critical, error, warning or info",
             telling -> Wording.level(telling.notice().severity())),
     PRIORITY(
-            "a number from 5, critical, to 1",
+            "number from 1 to 5, where 5 is critical",
             telling -> priority(telling.notice().severity())),
-    TIME("when it happened, in UTC", telling -> event(telling).at().toString()),
+    TIME("time of the event in UTC", telling -> event(telling).at().toString()),
     LINK(
-            "the page that shows more, or nothing",
+            "link to the web UI, or empty",
             telling -> telling.link().map(URI::toString).orElse("")),
-    SUBSCRIPTION("the name of the subscription", telling -> telling.delivery().subscription());
+    SUBSCRIPTION("subscription name", telling -> telling.delivery().subscription());
 
     private final String meaning;
     private final Function<Telling, String> value;

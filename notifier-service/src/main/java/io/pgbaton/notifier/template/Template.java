@@ -7,13 +7,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/// A text with placeholders.
+/// A message template with `${…}` placeholders.
 public record Template(String text) {
 
     private static final Pattern PLACE = Pattern.compile("\\$\\{([^{}]*)}");
     private static final String DATA = "data.";
 
-    /// What is wrong with it, when something is: a name that nothing has.
+    /// Returns an error message if the template uses an unknown placeholder.
     Optional<String> problem() {
         return PLACE.matcher(text)
                 .results()
@@ -21,7 +21,7 @@ public record Template(String text) {
                 .filter(name ->
                         !name.startsWith(DATA) && Placeholder.named(name).isEmpty())
                 .findFirst()
-                .map(name -> "${" + name + "} is nothing that can be filled in; there are "
+                .map(name -> "${" + name + "} is not a valid placeholder; valid placeholders are "
                         + Arrays.stream(Placeholder.values())
                                 .map(Placeholder::word)
                                 .collect(Collectors.joining(", "))
@@ -37,7 +37,7 @@ public record Template(String text) {
         return place.appendTail(filled).toString();
     }
 
-    /// True for a text that is one number and nothing else: JSON knows the difference.
+    /// Whether the template is a single numeric placeholder, which is rendered as a JSON number.
     boolean isNumber() {
         return text.equals("${" + Placeholder.PRIORITY.word() + "}");
     }
@@ -48,7 +48,7 @@ public record Template(String text) {
                 : Placeholder.named(name).map(place -> place.value(telling)).orElse("");
     }
 
-    /// It may hold keys.
+    /// Hides the text, which may contain secrets.
     @Override
     public String toString() {
         return "template";

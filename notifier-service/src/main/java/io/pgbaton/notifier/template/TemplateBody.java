@@ -10,7 +10,7 @@ import io.pgbaton.notifier.endpoint.HttpEndpoint.Telling;
 import io.pgbaton.notifier.post.HttpAddress;
 import io.pgbaton.notifier.post.Post;
 
-/// What a request of a template carries.
+/// The body of a templated request.
 sealed interface TemplateBody {
 
     Post post(HttpAddress to, Telling telling);
@@ -23,7 +23,7 @@ sealed interface TemplateBody {
         }
     }
 
-    /// Only texts are filled in, so whatever an event says it stays a text.
+    /// A JSON body. Placeholders are expanded only inside strings, so event data cannot change the structure.
     record Json(JsonNode tree) implements TemplateBody {
 
         @Override
@@ -53,7 +53,7 @@ sealed interface TemplateBody {
             return template.isNumber() ? IntNode.valueOf(Integer.parseInt(text)) : TextNode.valueOf(text);
         }
 
-        /// It may hold keys.
+        /// Hides the tree, which may contain secrets.
         @Override
         public String toString() {
             return "template";

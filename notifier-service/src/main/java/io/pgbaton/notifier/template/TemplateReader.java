@@ -7,10 +7,10 @@ import java.util.Arrays;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// Reads templates as they stand in the subscriptions file.
+/// Parses and validates templates in the subscriptions file.
 public final class TemplateReader {
 
-    /// All that can be filled in, for the descriptions of keys.
+    /// The list of placeholders, for key descriptions.
     public static final String PLACES = Arrays.stream(Placeholder.values())
             .map(each -> "${" + each.word() + "} (" + each.meaning() + ")")
             .collect(Collectors.joining(", "));
@@ -21,21 +21,21 @@ public final class TemplateReader {
         this.secrets = secrets;
     }
 
-    /// References to secrets are followed now, everything else when something is told.
+    /// Resolves secret references immediately. Other placeholders are expanded at delivery time.
     public Template read(Section section, String text) throws InvalidSubscriptions {
-        // a complaint repeats what it is about, so it is about what was written and not about what that leads to
+        // Errors quote the template, so validate it before inserting secrets.
         Optional<String> problem = new Template(SecretReader.withoutReferences(text)).problem();
         if (problem.isPresent()) {
             throw section.wrong(problem.get());
         }
         Template template = new Template(secrets.filledIn(section, text));
         if (template.problem().isPresent()) {
-            throw section.wrong("a secret that this refers to has ${…} in it, which would be filled in");
+            throw section.wrong("a referenced secret contains ${…}, which would be expanded as a placeholder");
         }
         return template;
     }
 
-    /// Empty when there is none.
+    /// Returns empty if the key is absent.
     public Optional<Template> optional(Section section) throws InvalidSubscriptions {
         return section.isThere() ? Optional.of(read(section, section.text())) : Optional.empty();
     }

@@ -8,7 +8,7 @@ import io.pgbaton.notifier.post.Post;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/// A receiver that no other channel is made for.
+/// A generic HTTP receiver whose headers and body are templates.
 record TemplatedPost(String name, HttpAddress address, Map<String, Template> headers, TemplateBody body)
         implements HttpEndpoint {
 

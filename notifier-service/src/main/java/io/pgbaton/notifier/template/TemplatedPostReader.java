@@ -18,12 +18,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/// Reads a `post` under `to`.
+/// Parses a `post` entry under `to`.
 public final class TemplatedPostReader implements EndpointReader {
 
     private static final String HEADER = "[A-Za-z0-9-]+";
 
-    /// Headers by which somebody proves who he is.
+    /// Matches headers that carry credentials.
     private static final Pattern SECRET =
             Pattern.compile(".*(authorization|token|key|secret|password|cookie).*", Pattern.CASE_INSENSITIVE);
 
@@ -38,11 +38,11 @@ public final class TemplatedPostReader implements EndpointReader {
     @Override
     public List<KnownKey> keys() {
         return HttpAddressReader.keysWith(
-                KnownKey.text("post", "the address that the template is posted to"),
+                KnownKey.text("post", "URL to post the rendered template to"),
                 new KnownKey(
-                        "json", KnownKey.Form.TREE, "the body, in which texts are filled in: " + TemplateReader.PLACES),
-                KnownKey.text("text", "the body as plain text, instead of json"),
-                KnownKey.map("headers", "headers, filled in likewise; keys as ${env:NAME} or ${file:PATH}"));
+                        "json", KnownKey.Form.TREE, "JSON body; its strings can use these placeholders: " + TemplateReader.PLACES),
+                KnownKey.text("text", "plain-text body; an alternative to json"),
+                KnownKey.map("headers", "HTTP headers, with the same placeholders; specify secrets as ${env:NAME} or ${file:PATH}"));
     }
 
     @Override
@@ -53,7 +53,7 @@ public final class TemplatedPostReader implements EndpointReader {
         for (Map.Entry<String, String> header : to.at("headers").texts(HEADER).entrySet()) {
             Section value = to.at("headers").at(header.getKey());
             if (SECRET.matcher(header.getKey()).matches() && !header.getValue().contains("${")) {
-                throw value.wrong("a secret does not stand in this file: write ${env:NAME}, or ${file:PATH}");
+                throw value.wrong("inline secrets are not allowed; use ${env:NAME} or ${file:PATH}");
             }
             headers.put(header.getKey(), templates.read(value, header.getValue()));
         }
@@ -64,7 +64,7 @@ public final class TemplatedPostReader implements EndpointReader {
         Section json = to.at("json");
         Section text = to.at("text");
         if (json.isThere() == text.isThere()) {
-            throw to.wrong("a post needs a body: json or text, one of them");
+            throw to.wrong("a post receiver requires exactly one of json and text");
         }
         return json.isThere()
                 ? new TemplateBody.Json(tree(json, json.node()))

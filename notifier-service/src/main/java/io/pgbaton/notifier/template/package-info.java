@@ -1,4 +1,4 @@
-/// The channel to whatever takes an HTTP request: its body is a template in the subscriptions file.
+/// Receivers for chat and paging services, webhooks, templated HTTP requests, Kafka topics and local commands.
 @NullMarked
 package io.pgbaton.notifier.template;
 

@@ -11,7 +11,7 @@ import io.pgbaton.notifier.endpoint.HttpEndpoint;
 import io.pgbaton.notifier.endpoint.Transport;
 import java.nio.charset.StandardCharsets;
 
-/// A topic of somebody else, on the bus that events come from.
+/// A receiver that copies events to a user's topic in the same Kafka cluster.
 record KafkaTopic(String topic) implements Endpoint {
 
     @Override

@@ -9,24 +9,24 @@ import io.pgbaton.notifier.endpoint.Endpoint;
 import java.util.Arrays;
 import java.util.List;
 
-/// Reads a `topic` under `to`.
+/// Parses a `topic` entry under `to`.
 public final class KafkaTopicReader implements EndpointReader {
 
     private static final String KEY = "topic";
 
     @Override
     public List<KnownKey> keys() {
-        return List.of(KnownKey.text(KEY, "a Kafka topic; it has to be there, and the notifier may write to it"));
+        return List.of(KnownKey.text(KEY, "Kafka topic; it must exist and the notifier must be allowed to write to it"));
     }
 
     @Override
     public List<Endpoint> read(Section to) throws InvalidSubscriptions {
         String topic = to.at(KEY).text();
         if (!topic.matches("[A-Za-z0-9._-]{1,249}") || topic.matches("\\.{1,2}")) {
-            throw to.at(KEY).wrong("\"" + topic + "\" is no topic's name: use A-Z, a-z, 0-9, ., _ and -");
+            throw to.at(KEY).wrong("\"" + topic + "\" is not a valid topic name: use A-Z, a-z, 0-9, ., _ and -");
         }
         if (Arrays.stream(Topic.values()).anyMatch(own -> own.topicName().equals(topic))) {
-            throw to.at(KEY).wrong("\"" + topic + "\" is pgbaton's own: what is written there means something");
+            throw to.at(KEY).wrong("\"" + topic + "\" is reserved for pgbaton and cannot be used as a receiver");
         }
         return List.of(new KafkaTopic(topic));
     }

@@ -13,15 +13,15 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/// What a webhook carries: the same event in the form that its receiver reads.
+/// The formats in which a webhook can carry an event.
 public enum Payload {
-    /// CloudEvents 1.0: envelope and event in one JSON object.
+    /// CloudEvents 1.0 structured mode: the envelope and the event in one JSON object.
     STRUCTURED,
-    /// The envelope in headers, `ce-id` and so on, the event alone in the body.
+    /// CloudEvents binary mode: the envelope in `ce-*` headers and the event in the body.
     BINARY,
     /// A list of CloudEvents.
     BATCH,
-    /// What Standard Webhooks advises: `type`, `timestamp`, `data`.
+    /// The payload that Standard Webhooks recommends: `type`, `timestamp` and `data`.
     STANDARD;
 
     private static final int MOST_RECENT = 500;
@@ -52,7 +52,7 @@ public enum Payload {
                 events.stream().map(Payload::structured).collect(Collectors.joining(",", "[", "]")));
     }
 
-    /// Many receivers get the same event at about the same time: it is written once.
+    /// Caches the JSON, because many receivers get the same event at about the same time.
     @SuppressWarnings("ReferenceEquality")
     private static String structured(ClusterEvent event) {
         Written known = RECENT.get(event.id());
@@ -76,7 +76,8 @@ public enum Payload {
         return headers;
     }
 
-    /// The HTTP binding's rule: what is not printable ASCII, and space, quote and per cent, by their bytes.
+    /// Percent-encodes spaces, quotes, percent signs and anything outside printable ASCII, as the HTTP binding
+    /// requires.
     private static String encoded(String value) {
         StringBuilder text = new StringBuilder();
         for (byte each : value.getBytes(StandardCharsets.UTF_8)) {

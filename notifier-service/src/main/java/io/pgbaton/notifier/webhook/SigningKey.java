@@ -16,8 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
-/// What a webhook is signed with, as Standard Webhooks 1.0 has it: a secret that the receiver knows, too, or a private
-/// key of which he knows the public half.
+/// A webhook signing key as defined by Standard Webhooks 1.0: a shared secret or an Ed25519 private key.
 public record SigningKey(Scheme scheme, Secret secret) {
 
     private static final int SEED = 32;
@@ -25,7 +24,7 @@ public record SigningKey(Scheme scheme, Secret secret) {
 
     public enum Scheme {
         HMAC_SHA256("v1", "whsec_", 24, 64),
-        /// The seed alone, or with the public key behind it, as many libraries keep it.
+        /// The seed, optionally followed by the public key, as many libraries store it.
         ED25519("v1a", "whsk_", SEED, 2 * SEED);
 
         private final String version;
@@ -45,7 +44,7 @@ public record SigningKey(Scheme scheme, Secret secret) {
         }
     }
 
-    /// Empty for a text that is no key of either kind.
+    /// Returns empty if the text is not a valid key of either scheme.
     public static Optional<SigningKey> parse(String text) {
         for (Scheme scheme : Scheme.values()) {
             if (text.startsWith(scheme.prefix)) {
@@ -65,8 +64,8 @@ public record SigningKey(Scheme scheme, Secret secret) {
         }
     }
 
-    /// The value of the header `webhook-signature`: one for each key, so that a receiver that knows only the old or
-    /// only the new one can check it while they are changed.
+    /// Returns the `webhook-signature` header. It has one signature per key, so that receivers can verify with
+    /// either the old or the new key during rotation.
     static String signature(List<SigningKey> keys, String id, long timestamp, String body) {
         byte[] signed = (id + "." + timestamp + "." + body).getBytes(StandardCharsets.UTF_8);
         StringBuilder signatures = new StringBuilder();
@@ -84,11 +83,11 @@ public record SigningKey(Scheme scheme, Secret secret) {
         try {
             return scheme == Scheme.HMAC_SHA256 ? hmac(signed) : ed25519(signed);
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every Java platform has " + scheme, e);
+            throw new IllegalStateException("Required algorithm is unavailable: " + scheme, e);
         }
     }
 
-    /// Making one ready costs more than most messages: a copy of it does.
+    /// Clones an initialized `Mac`, because initialization costs more than signing a typical message.
     private byte[] hmac(byte[] signed) throws GeneralSecurityException {
         Mac ready = READY.get(secret);
         if (ready == null) {
@@ -99,7 +98,7 @@ public record SigningKey(Scheme scheme, Secret secret) {
         try {
             return ((Mac) ready.clone()).doFinal(signed);
         } catch (CloneNotSupportedException e) {
-            throw new GeneralSecurityException("HmacSHA256 cannot be copied here", e);
+            throw new GeneralSecurityException("The HmacSHA256 provider does not support cloning", e);
         }
     }
 

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
-/// Where events are posted to, signed with each of `keys`.
+/// A webhook receiver. Each request is signed with all of `keys`.
 public record Webhook(String name, HttpAddress address, Payload payload, List<SigningKey> keys, int perSecond)
         implements HttpEndpoint, BatchEndpoint {
 
@@ -45,7 +45,8 @@ public record Webhook(String name, HttpAddress address, Payload payload, List<Si
         return signed(payload.post(address, delivery.event()), delivery.id(), at);
     }
 
-    /// The id is that of these together: a receiver knows single events again by their own.
+    /// Sends a batch under an ID derived from all of its deliveries. Receivers deduplicate by the individual event
+    /// IDs.
     @Override
     public AttemptOutcome deliver(List<Delivery> all, Transport transport) throws InterruptedException {
         Post post = Payload.batch(address, all.stream().map(Delivery::event).toList());

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// Reads a `webhook` under `to`.
+/// Parses a `webhook` entry under `to`.
 public final class WebhookReader implements EndpointReader {
 
     private static final String FORMATS =
@@ -31,12 +31,12 @@ public final class WebhookReader implements EndpointReader {
     @Override
     public List<KnownKey> keys() {
         return HttpAddressReader.keysWith(
-                KnownKey.text("webhook", "the address that events are posted to"),
-                KnownKey.texts("secret", "references to whsec_… or whsk_…: each signs, so that they can be changed"),
-                KnownKey.texts("secret-file", "a file with one or more of them, one a line"),
-                KnownKey.text("format", "what is posted: " + FORMATS + " (default " + Payload.STRUCTURED.word() + ")"),
+                KnownKey.text("webhook", "URL to post events to"),
+                KnownKey.texts("secret", "references to signing keys (whsec_… or whsk_…); list several to rotate them"),
+                KnownKey.texts("secret-file", "file with one or more signing keys, one per line"),
+                KnownKey.text("format", "payload format: " + FORMATS + " (default " + Payload.STRUCTURED.word() + ")"),
                 new KnownKey(
-                        "per-second", KnownKey.Form.NUMBER, "how many it takes in a second (default: as they come)"));
+                        "per-second", KnownKey.Form.NUMBER, "maximum deliveries per second (default: unlimited)"));
     }
 
     @Override
@@ -73,14 +73,14 @@ public final class WebhookReader implements EndpointReader {
             }
         }
         if (keys.isEmpty()) {
-            throw to.wrong("a webhook needs a secret to sign with: secret: ${env:NAME}, or secret-file");
+            throw to.wrong("a webhook requires a signing secret: set secret: ${env:NAME} or secret-file");
         }
         return keys;
     }
 
     private static SigningKey key(Section section, String text) throws InvalidSubscriptions {
         return SigningKey.parse(text)
-                .orElseThrow(() -> section.wrong("the secret is not whsec_ followed by 24 to 64 bytes in base64, nor"
-                        + " whsk_ followed by the 32 or 64 of an ed25519 key"));
+                .orElseThrow(() -> section.wrong("the secret must be whsec_ followed by 24 to 64 bytes in base64, or"
+                        + " whsk_ followed by a 32-byte or 64-byte Ed25519 key"));
     }
 }

@@ -1,4 +1,4 @@
-/// The channel for programs: an event as a CloudEvent, signed as Standard Webhooks says.
+/// Receivers for chat and paging services, webhooks, templated HTTP requests, Kafka topics and local commands.
 @NullMarked
 package io.pgbaton.notifier.webhook;
 

@@ -6,7 +6,7 @@ import io.pgbaton.contracts.Severity;
 import io.pgbaton.contracts.id.Term;
 import java.util.Locale;
 
-/// One line that can be read on a locked phone: which cluster, what, and the words of the event itself.
+/// A one-line summary that fits a phone's lock screen: the cluster, a label and the event's details.
 public record SubjectLine(String text) {
 
     private static final int LONGEST = 110;
@@ -19,7 +19,7 @@ public record SubjectLine(String text) {
         return new SubjectLine(cluster + shortened(label(event) + ": " + words(event), room) + underTerm);
     }
 
-    /// Loud kinds in capitals, and short; the others in their own name.
+    /// Returns a short label for the event type, in upper case for errors and critical events.
     private static String label(ClusterEvent event) {
         String label = event.knownKind()
                 .map(SubjectLine::labelOf)
@@ -36,22 +36,23 @@ public record SubjectLine(String text) {
             case FAILOVER_PROMOTE -> "failover";
             case FAILOVER_STARTED -> "primary lost";
             case FAILOVER_REFUSED -> "no failover";
-            case FAILOVER_HALTED -> "needs a person";
+            case FAILOVER_HALTED -> "action required";
             case STANDBY_SWITCHOVER -> "switchover";
             case STANDBY_PROMOTE -> "new primary";
-            case DELIVERY_EXHAUSTED -> "not notified";
+            case DELIVERY_EXHAUSTED -> "delivery failed";
             default -> kind.wireName().replace('_', ' ');
         };
     }
 
-    /// The event's own sentence, or what its kind means when it has none. Line ends would end a mail's header.
+    /// Returns the event's details, or its type's description if it has none. Line breaks are removed because they
+    /// would end an email header.
     private static String words(ClusterEvent event) {
         String details =
                 event.outcome().details().replaceAll("\\p{Cntrl}+", " ").strip();
         if (!details.isEmpty()) {
             return details;
         }
-        return event.knownKind().map(EventKind::meaning).orElse("something happened");
+        return event.knownKind().map(EventKind::meaning).orElse("no details");
     }
 
     private static String shortened(String text, int room) {
@@ -60,7 +61,7 @@ public record SubjectLine(String text) {
         }
         int space = text.lastIndexOf(' ', room - 1);
         int end = space > room / 2 ? space : room - 1;
-        // never half of a character that takes two
+        // Do not split a surrogate pair.
         return text.substring(0, Character.isHighSurrogate(text.charAt(end - 1)) ? end - 1 : end) + "…";
     }
 }

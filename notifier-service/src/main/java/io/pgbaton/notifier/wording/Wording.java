@@ -12,8 +12,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// An event in words: `title` is one line for a locked phone, `sentence` what happened, `facts` who, where and when,
-/// `data` what else the event knows, in a fixed order.
+/// The human-readable form of an event: a one-line `title`, a `sentence` that describes it, standard `facts` such
+/// as the cluster and time, and the event's `data` in a stable order.
 public record Wording(String title, String sentence, Map<String, String> facts, Map<String, String> data) {
 
     private static final DateTimeFormatter WHEN = DateTimeFormatter.ofPattern(
@@ -28,7 +28,7 @@ public record Wording(String title, String sentence, Map<String, String> facts, 
                 new TreeMap<>(event.outcome().data()));
     }
 
-    /// The name that Alertmanager's rules, PagerDuty and others have for it.
+    /// Maps a severity to the name that Alertmanager, PagerDuty and similar services use.
     public static String level(Severity severity) {
         return switch (severity) {
             case CRITICAL, ERROR, WARNING -> severity.name().toLowerCase(Locale.ROOT);
@@ -36,7 +36,7 @@ public record Wording(String title, String sentence, Map<String, String> facts, 
         };
     }
 
-    /// The first `most` of all that is known, none longer than `longest` characters, for receivers that count them.
+    /// Returns the facts and data, limited in number and length for receivers with size limits.
     public Map<String, String> shortened(int most, int longest) {
         Map<String, String> all = new LinkedHashMap<>(facts);
         data.forEach(all::putIfAbsent);
@@ -53,7 +53,7 @@ public record Wording(String title, String sentence, Map<String, String> facts, 
         if (details.isEmpty()) {
             return meaning.isEmpty() ? event.subject().kind() : capital(meaning) + ".";
         }
-        // as it is: a node's name may stand first
+        // Do not capitalize: the text may start with a node name.
         return details + (details.endsWith(".") ? "" : ".");
     }
 

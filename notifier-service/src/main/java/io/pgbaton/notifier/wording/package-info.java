@@ -1,4 +1,4 @@
-/// What is said of an event to people, the same in every channel.
+/// The human-readable text of an event, shared by all receiver types.
 @NullMarked
 package io.pgbaton.notifier.wording;
 

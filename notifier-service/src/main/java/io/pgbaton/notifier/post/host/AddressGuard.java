@@ -5,11 +5,11 @@ import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.util.Arrays;
 
-/// Keeps a receiver from being pointed into the network the notifier stands in: what a subscription may name is
-/// otherwise a way to reach every service that trusts its neighbours.
+/// Detects private addresses to prevent server-side request forgery. Otherwise a subscription could reach any
+/// internal service that trusts the notifier's network.
 public final class AddressGuard {
 
-    /// 64:ff9b::/96, by which hosts without IPv4 reach it.
+    /// The NAT64 prefix 64:ff9b::/96, which embeds an IPv4 address.
     private static final byte[] NAT64 = {0, 0x64, (byte) 0xFF, (byte) 0x9B, 0, 0, 0, 0, 0, 0, 0, 0};
 
     private AddressGuard() {}
@@ -27,8 +27,8 @@ public final class AddressGuard {
                 };
     }
 
-    /// 0/8, 10/8, 127/8, shared 100.64/10, 169.254/16, 172.16/12, 192.0.0/24, 192.168/16, benchmarks 198.18/15, and
-    /// from 224/4 on all that is no single host's.
+    /// Matches 0/8, 10/8, 127/8, 100.64/10 (shared), 169.254/16, 172.16/12, 192.0.0/24, 192.168/16, 198.18/15
+    /// (benchmarking), and everything from 224/4 upward (multicast and reserved).
     private static boolean isReserved(byte[] v4) {
         int first = v4[0] & 0xFF;
         int second = v4[1] & 0xFF;
@@ -43,7 +43,8 @@ public final class AddressGuard {
         };
     }
 
-    /// Global unicast is 2000::/3. In it stand ways back into IPv4: Teredo and others in 2001::/23, 6to4 in 2002::/16.
+    /// Matches global unicast (2000::/3) except for the IPv4 transition ranges: 2001::/23 (Teredo and others) and
+    /// 2002::/16 (6to4).
     private static boolean isPublic(byte[] v6) {
         if (Arrays.equals(v6, 0, NAT64.length, NAT64, 0, NAT64.length)) {
             return !isReserved(Arrays.copyOfRange(v6, NAT64.length, v6.length));

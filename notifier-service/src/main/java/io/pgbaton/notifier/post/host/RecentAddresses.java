@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 
-/// The addresses that hosts had a moment ago. Java remembers them too, but does not say whether asking would wait.
+/// Caches DNS results briefly. The JVM also caches them, but does not reveal whether a lookup would block.
 public final class RecentAddresses {
 
     private static final Duration FRESH = Duration.ofSeconds(5);
@@ -23,7 +23,7 @@ public final class RecentAddresses {
 
     private record Found(List<InetAddress> addresses, long nanoTime) {}
 
-    /// Waits for the system's resolver.
+    /// Resolves the host with the blocking system resolver.
     public List<InetAddress> lookUp(String host) throws UnknownHostException {
         List<InetAddress> addresses = List.of(InetAddress.getAllByName(host));
         hosts.values().removeIf(found -> !isFresh(found));

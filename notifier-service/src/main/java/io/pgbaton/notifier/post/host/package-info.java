@@ -1,4 +1,4 @@
-/// Where the hosts of receivers are, and whether the notifier may go there.
+/// Resolves and validates receiver addresses.
 @NullMarked
 package io.pgbaton.notifier.post.host;
 
