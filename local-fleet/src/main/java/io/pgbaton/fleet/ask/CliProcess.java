@@ -57,7 +57,7 @@ public final class CliProcess {
             return new Ended(process.exitValue(), lastLine());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new FleetException("interrupted", e);
+            throw new FleetException("Interrupted", e);
         }
     }
 

@@ -77,7 +77,7 @@ final class HttpJson {
             throw new FleetException(base + " did not respond: " + reasonOf(e), e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new FleetException("interrupted", e);
+            throw new FleetException("Interrupted", e);
         }
     }
 

@@ -64,7 +64,7 @@ public final class PrometheusServer implements AutoCloseable {
             throw new FleetException("Prometheus did not respond: " + e.getMessage(), e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new FleetException("interrupted", e);
+            throw new FleetException("Interrupted", e);
         }
     }
 

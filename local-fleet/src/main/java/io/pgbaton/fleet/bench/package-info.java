@@ -1,4 +1,4 @@
-/// The `./bench` commands, one class per benchmark.
+/// The `./bench` commands, with their fleet setup, rounds of faults and result tables.
 @NullMarked
 package io.pgbaton.fleet.bench;
 

@@ -187,7 +187,7 @@ public final class BusTools {
                 throw new FleetException("Failed to write a record to Kafka: " + e.getMessage(), e);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
-                throw new FleetException("interrupted", e);
+                throw new FleetException("Interrupted", e);
             }
         }
     }
@@ -199,7 +199,7 @@ public final class BusTools {
             throw new FleetException("Kafka admin request failed: " + e.getMessage(), e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new FleetException("interrupted", e);
+            throw new FleetException("Interrupted", e);
         }
     }
 }

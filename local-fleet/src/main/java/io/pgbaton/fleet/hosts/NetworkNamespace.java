@@ -50,7 +50,7 @@ public record NetworkNamespace(String name) {
             throw new FleetException("Failed in namespace " + name + ": " + (cause == null ? e : cause).getMessage(), e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new FleetException("interrupted", e);
+            throw new FleetException("Interrupted", e);
         }
     }
 

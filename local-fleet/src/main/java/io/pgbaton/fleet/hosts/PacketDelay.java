@@ -131,7 +131,7 @@ public final class PacketDelay implements AutoCloseable {
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new FleetException("interrupted", e);
+            throw new FleetException("Interrupted", e);
         }
     }
 

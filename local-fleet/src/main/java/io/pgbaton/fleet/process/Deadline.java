@@ -53,7 +53,7 @@ public final class Deadline {
             LockSupport.parkNanos(poll.toNanos());
             if (Thread.interrupted()) {
                 Thread.currentThread().interrupt();
-                throw new FleetException("interrupted");
+                throw new FleetException("Interrupted");
             }
         }
         return true;

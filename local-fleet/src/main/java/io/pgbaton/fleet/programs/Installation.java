@@ -15,19 +15,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// Where the programs of a fleet are. `distribution` is the unpacked one, with `bin` and `lib`; `fleetJars` is the
-/// class path of this very program, for the broker and the sinks.
+/// The location of a fleet's executables. `distribution` is the unpacked distribution with `bin` and `lib`.
+/// `fleetJars` is this JVM's class path, which the broker and the sinks use.
 public record Installation(Path javaHome, Path distribution, String fleetJars) {
 
     private static final String ALL_PROGRAMS = "cli,agent,failover,monitor,notifier";
 
-    /// The repository this was built in, from the system property that `./sandbox` sets.
+    /// The system property in which `./sandbox` passes the repository's path.
     private static final String REPOSITORY = "pgbaton.repository";
 
     public static Path repository() {
         String folder = System.getProperty(REPOSITORY);
         if (folder == null) {
-            throw new FleetException("start this with ./sandbox, which says where the repository is");
+            throw new FleetException("The repository path is not set. Start this command with ./sandbox.");
         }
         return Path.of(folder);
     }
@@ -39,19 +39,19 @@ public record Installation(Path javaHome, Path distribution, String fleetJars) {
                 System.getProperty("java.class.path"));
     }
 
-    /// The same programs where `user` can read them: copied into the fleet's folder when they are out of reach (a
-    /// repository below /root).
+    /// Returns an installation that `user` can read. If necessary, for example for a repository under /root, copies
+    /// it into the fleet's directory.
     public Installation reachableBy(OsUser user, FleetFolder folder) {
         if (!user.reaches(javaHome.resolve("bin").resolve("java"))) {
-            throw new FleetException("the user " + user.name() + ", who runs the servers, cannot run " + javaHome
-                    + "/bin/java: install the JDK where everybody can read it, or set JAVA_HOME to such a one");
+            throw new FleetException("User " + user.name() + ", which runs the servers, cannot execute " + javaHome
+                    + "/bin/java. Set JAVA_HOME to a JDK that all users can read.");
         }
         if (user.reaches(distribution.resolve("bin").resolve("pgbaton"))) {
             return this;
         }
         Path jars = folder.programs().resolve("fleet");
         Path copied = folder.programs().resolve(distribution.getFileName());
-        // once for each fleet: its running programs have these files open
+        // Copy only once per fleet, because its running processes have these files open.
         if (!Files.isDirectory(jars)) {
             copy(distribution.toString(), Folders.create(folder.programs()));
             Folders.create(jars);
@@ -62,14 +62,14 @@ public record Installation(Path javaHome, Path distribution, String fleetJars) {
         return new Installation(javaHome, copied, jars + "/*");
     }
 
-    /// [#cache(List)] of all programs, or of those in the system property `pgbaton.cached`, with commas between them.
+    /// Builds the caches of all components, or of those in the comma-separated system property `pgbaton.cached`.
     public boolean cache() {
         return cache(List.of(System.getProperty("pgbaton.cached", ALL_PROGRAMS).split(",", -1)));
     }
 
-    /// Makes the ahead-of-time caches of these programs where one is missing or older than its jars: an agent that
-    /// was killed has to be back within its lease, and half of its start is loading classes. False when they are
-    /// there already, or cannot be made; everything works without, only slower.
+    /// Builds the ahead-of-time caches that are missing or older than their jars. A killed agent must restart
+    /// within its lease, and class loading takes half of its startup time. Returns false if no cache was needed or
+    /// the build failed. Components also work without a cache, but start more slowly.
     public boolean cache(List<String> programs) {
         Path libraries = distribution.resolve("lib");
         List<String> stale = programs.stream()
@@ -91,11 +91,11 @@ public record Installation(Path javaHome, Path distribution, String fleetJars) {
             long made = Files.getLastModifiedTime(cache).toMillis();
             return files.allMatch(file -> file.toFile().lastModified() <= made);
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot look into " + folder, e);
+            throw new UncheckedIOException("Cannot list " + folder, e);
         }
     }
 
-    /// The same JDK and fleet tools with another distribution.
+    /// Returns the same JDK and fleet tools with another distribution.
     public Installation withDistribution(Path other) {
         return new Installation(javaHome, other, fleetJars);
     }
@@ -116,7 +116,8 @@ public record Installation(Path javaHome, Path distribution, String fleetJars) {
     }
 
     private static void copy(String from, Path to) {
-        // an ahead-of-time cache is good for jars of the same age only
+        // Preserve timestamps, because an ahead-of-time cache is valid only for jars with the same modification
+        // time.
         ExternalCommand.run(Duration.ofMinutes(2), List.of("cp", "-r", "--preserve=timestamps", from, to.toString()));
     }
 
@@ -127,9 +128,9 @@ public record Installation(Path javaHome, Path distribution, String fleetJars) {
                             entry -> Files.isExecutable(entry.resolve("bin").resolve("pgbaton")))
                     .findFirst()
                     .orElseThrow(() -> new FleetException(
-                            "the programs are not built: there is no " + target + "/pgbaton-*/bin/pgbaton"));
+                            "The distribution is not built: " + target + "/pgbaton-*/bin/pgbaton does not exist"));
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot look into " + target, e);
+            throw new UncheckedIOException("Cannot list " + target, e);
         }
     }
 }

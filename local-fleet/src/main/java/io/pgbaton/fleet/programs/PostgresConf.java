@@ -2,13 +2,13 @@ package io.pgbaton.fleet.programs;
 
 import io.pgbaton.fleet.plan.FleetPlan;
 
-/// What the sandbox's servers have in `postgresql.conf` and `pg_hba.conf`. Port and log are given at each start:
-/// all nodes of a cluster are clones of one data directory.
+/// Generates `postgresql.conf` and `pg_hba.conf` for the sandbox's servers. The port and the server log are passed
+/// at startup, because all nodes of a cluster are clones of one data directory.
 public final class PostgresConf {
 
     /// Differences from PostgreSQL's defaults:
     ///
-    /// - `wal_log_hints`, `wal_keep_size` and `max_wal_senders` are installation requirements (docs/installing.md).
+    /// - `wal_log_hints`, `wal_keep_size` and `max_wal_senders` are required (docs/installation/agents.md).
     /// - `password_encryption` is the default from PostgreSQL 14 on.
     /// - `max_wal_size` and `shared_buffers` let many servers share one small machine.
     /// - Unix sockets are disabled because a deep directory exceeds their path limit of 107 bytes.
@@ -23,14 +23,14 @@ public final class PostgresConf {
             log_line_prefix = '%m [%p] %q%u@%d '
             """;
 
-    /// Beside the data directory, so that a clone of it has its own.
+    /// The files are outside the data directory, so that each clone has its own certificate.
     private static final String TLS = """
             ssl = on
             ssl_cert_file = '../credentials/tls.crt'
             ssl_key_file = '../credentials/tls.key'
             """;
 
-    /// Everybody proves who he is, replication too.
+    /// All connections, including replication, require authentication.
     private static final String ACCESS = """
             host all         all clients scram-sha-256
             host replication all clients scram-sha-256
@@ -38,12 +38,12 @@ public final class PostgresConf {
 
     private PostgresConf() {}
 
-    /// All nodes of a cluster are clones of one data directory: it names no address of its own.
+    /// Returns settings without a node-specific address, because all nodes of a cluster share them.
     public static String settings(FleetPlan plan) {
         return "listen_addresses = '" + plan.addresses().listen() + "'\n" + SETTINGS + (plan.secured() ? TLS : "");
     }
 
-    /// In a secured fleet by TLS alone.
+    /// Returns the contents of `pg_hba.conf`. A secured fleet allows only TLS connections.
     public static String access(FleetPlan plan) {
         String access = ACCESS.replace("clients", plan.addresses().clients());
         return plan.secured() ? access.replace("host ", "hostssl ") : access;

@@ -1,4 +1,4 @@
-/// The programs of a fleet: where they are, what their configuration files say, and how each is started.
+/// Runs a fleet: generates its configuration, starts it, injects faults and stops it.
 @NullMarked
 package io.pgbaton.fleet.programs;
 

@@ -39,8 +39,8 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 
-/// From an empty folder to a fleet that streams. What does not need another part starts at once; on a small machine
-/// the order is that of the longest chain: broker, failover service, first primaries, standbys.
+/// Starts a fleet in an empty directory and waits until its standbys are streaming. Independent components start
+/// concurrently. On a small machine, the critical path is: broker, failover service, initial primaries, standbys.
 public final class BringUp {
 
     private final Fleet fleet;
@@ -55,25 +55,25 @@ public final class BringUp {
         this.watch = new StartupWatch(fleet, programs);
     }
 
-    /// Checks what can be checked, then brings the fleet up. When it fails or is interrupted, everything it started
-    /// is stopped again and the files stay, for reading.
+    /// Runs the preflight checks and starts the fleet. If startup fails or is interrupted, all started processes
+    /// are stopped, and the files are kept for diagnosis.
     public static Fleet run(FleetFolder folder, FleetPlan plan, ConsoleOutput terminal) {
         return run(folder, plan, BringUpOptions.USUAL, terminal);
     }
 
-    /// The same with other options: on hosts of their own, or without the programs that only read.
+    /// Starts the fleet with custom options, such as simulated hosts or fewer services.
     public static Fleet run(FleetFolder folder, FleetPlan plan, BringUpOptions options, ConsoleOutput terminal) {
         PostgresBinaries.find();
         return run(folder, new Extent(plan, plan.ports(), BringUp::everything), options, terminal);
     }
 
-    /// One broker alone, for services and agents that somebody starts by hand. It is taken down as a fleet is.
+    /// Starts only a broker, for manually started services and agents. It is stopped in the same way as a fleet.
     public static Fleet broker(FleetFolder folder, int basePort, ConsoleOutput terminal) {
         FleetPlan plan = FleetPlan.broker(basePort);
         return run(folder, new Extent(plan, plan.busPorts(), BringUp::busAlone), BringUpOptions.USUAL, terminal);
     }
 
-    /// How much of `plan` is brought up, and which ports that takes.
+    /// The part of `plan` to start, and the ports that it needs.
     private record Extent(FleetPlan plan, Map<Integer, String> ports, Consumer<BringUp> work) {}
 
     private static Fleet run(FleetFolder folder, Extent extent, BringUpOptions options, ConsoleOutput terminal) {
@@ -81,7 +81,7 @@ public final class BringUp {
         Installation installation = Installation.find();
         long begin = System.nanoTime();
         if (installation.cache()) {
-            terminal.done("ahead-of-time caches for a quick start", since(begin));
+            terminal.done("ahead-of-time caches built", since(begin));
         }
         OsUser user = OsUser.forServers();
         Preflight.makeRoom(folder);
@@ -111,7 +111,7 @@ public final class BringUp {
         long begin = System.nanoTime();
         configure();
         startBrokers();
-        // not virtual ones: a thread belongs to the host that the thread which made it belongs to
+        // Use platform threads, because a thread inherits the network namespace of the thread that creates it.
         try (ExecutorService threads =
                 Executors.newThreadPerTaskExecutor(Thread.ofPlatform().factory())) {
             List<CompletableFuture<?>> all = new ArrayList<>();
@@ -161,7 +161,7 @@ public final class BringUp {
         fleet.user().own(folder.root());
     }
 
-    /// They wait for their certificates, and have enough to do until then.
+    /// Starts the brokers early. They wait for their certificates after loading their classes.
     private void startBrokers() {
         for (int broker = 1; broker <= fleet.plan().brokers(); broker++) {
             fleet.start(Fleet.brokerName(broker), programs.broker(broker));
@@ -181,7 +181,7 @@ public final class BringUp {
         terminal.done("Kafka on " + fleet.plan().bootstrapServers(), since(begin));
     }
 
-    /// By a client that is there before the brokers are: nobody waits for its start.
+    /// Creates the admin client before the brokers are ready, so that its startup overlaps with theirs.
     private void grantRights() {
         if (!fleet.plan().secured()) {
             watch.brokers();
@@ -191,10 +191,10 @@ public final class BringUp {
             watch.brokers();
             KafkaRights.apply(administrator);
         } catch (ExecutionException | TimeoutException e) {
-            throw new FleetException("cannot grant the parts of the fleet their rights on the bus: " + e, e);
+            throw new FleetException("Failed to create the fleet's Kafka ACLs: " + e, e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new FleetException("interrupted while granting rights", e);
+            throw new FleetException("Interrupted while creating Kafka ACLs", e);
         }
     }
 
@@ -258,7 +258,7 @@ public final class BringUp {
             Files.createDirectories(file.getParent());
             Files.writeString(file, text);
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot write " + file, e);
+            throw new UncheckedIOException("Cannot write " + file, e);
         }
     }
 }

@@ -8,9 +8,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/// Where a fleet's programs run, and which. `entrances` answers for a part (`kafka-1`, `failover`, `guard orders/n1`)
-/// what stands before its command line; `readers` selects the services that only read from Kafka;
-/// `agentSettings` are lines of every agent's configuration; `groundwork` is done in its folder while that is empty.
+/// Selects which components of a fleet run, and where.
+///
+/// @param entrances returns the command prefix for a component (`kafka-1`, `failover`, `guard orders/n1`)
+/// @param readers the services to start among those that only read from Kafka
+/// @param agentSettings lines to add to every agent's configuration
+/// @param groundwork runs on the fleet's directory before it is populated
 public record BringUpOptions(
         Function<String, List<String>> entrances,
         Readers readers,
@@ -26,18 +29,18 @@ public record BringUpOptions(
         ALL
     }
 
-    /// Everything, on this machine's own network.
+    /// Starts all components on the machine's own network.
     public static final BringUpOptions USUAL = new BringUpOptions(_ -> List.of(), Readers.ALL, "", _ -> {});
 
     private static final Pattern LEASE = Pattern.compile("(?m)^\\s*lease\\s*=\\s*'?([^'\\s]+)");
 
-    /// The same with other lines for the agents.
+    /// Returns a copy with different agent settings.
     public BringUpOptions withAgents(List<String> lines) {
         String settings = lines.stream().map(line -> line + "\n").collect(Collectors.joining());
         return new BringUpOptions(entrances, readers, settings, groundwork);
     }
 
-    /// What the failover service has to be told of that: the lease is the same on both sides, or not safe.
+    /// Returns the matching failover service settings. The lease must be the same on both sides to be safe.
     String failoverSettings() {
         Matcher lease = LEASE.matcher(agentSettings);
         return lease.find() ? "pgbaton.failover.lease=" + lease.group(1) + "\n" : "";

@@ -1,12 +1,12 @@
 package io.pgbaton.fleet.run;
 
-/// What of a host is to be hit.
+/// The processes of a host that a fault affects.
 public enum FaultTarget {
-    /// The postmaster alone: its backends notice and end by themselves.
+    /// Only the postmaster. Its backends detect that and exit.
     POSTMASTER("the postmaster"),
     /// The postmaster and every backend.
     POSTGRES("PostgreSQL"),
-    /// The process of a standby that takes the log.
+    /// The WAL receiver of a standby.
     RECEIVER("the WAL receiver"),
     AGENT("the agent"),
     GUARD("the guard"),

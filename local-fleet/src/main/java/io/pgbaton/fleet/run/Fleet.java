@@ -25,7 +25,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/// One fleet on this machine: what it consists of, and by what its parts are reached.
+/// A fleet on this machine: its plan, and access to its components.
 public final class Fleet {
 
     public static final String SINKS = "sinks";
@@ -47,16 +47,16 @@ public final class Fleet {
         this.state = new StateFile(folder.state());
     }
 
-    /// The fleet that was brought up in `folder`.
+    /// Opens the fleet that was started in `folder`.
     public static Fleet open(FleetFolder folder) {
         FleetState state = new StateFile(folder.state())
                 .read()
-                .orElseThrow(() -> new FleetException("there is no sandbox in " + folder.root() + ": ./sandbox up"));
+                .orElseThrow(() -> new FleetException("There is no sandbox in " + folder.root() + ". Run ./sandbox up."));
         return new Fleet(
                 folder, state.plan(), Secrets.read(folder.secrets()), OsUser.forServers(), BringUpOptions.USUAL);
     }
 
-    /// Whether a fleet came up in `folder` and has not been taken down.
+    /// Whether a fleet has started in `folder` and is still running.
     public static boolean isUp(FleetFolder folder) {
         return new StateFile(folder.state())
                 .read()
@@ -77,7 +77,7 @@ public final class Fleet {
         return secrets;
     }
 
-    /// How the fleet's own tools reach its parts.
+    /// Returns the credentials of the fleet's tools.
     public OperatorLogin login() {
         return new OperatorLogin(plan, folder, secrets);
     }
@@ -112,7 +112,7 @@ public final class Fleet {
                 folder.history().resolve("data"));
     }
 
-    /// What the program `pgbaton-agent` becomes; it starts the agent itself.
+    /// Returns the process name of a node's guard. `pgbaton-agent` runs as the guard, which starts the agent.
     public static String guardOf(NodePlan node) {
         return GUARD + node.label();
     }
@@ -121,26 +121,26 @@ public final class Fleet {
         return "kafka-" + number;
     }
 
-    /// The process that was last started under `name`, when it is still alive.
+    /// Returns the process that was last started under `name`, if it is still running.
     public Optional<ProcessId> process(String name) {
         return state.read()
                 .flatMap(read -> Optional.ofNullable(read.processes().get(name)))
                 .filter(ProcessId::isAlive);
     }
 
-    /// Starts `program` and remembers its process under `name`.
+    /// Starts `program` and records its process under `name`.
     public ProcessId start(String name, BackgroundProgram program) {
         ProcessId process = program.start(userOn(name));
         state.remember(name, process);
         return process;
     }
 
-    /// Makes what lies at `path` the servers' user's.
+    /// Recursively changes the owner of `path` to the servers' OS user.
     public void own(Path path) {
         user.own(path);
     }
 
-    /// Copies every log to `target`, for whoever wants to know why something failed.
+    /// Copies all log files to `target` for diagnosis.
     public void keepLogs(Path target) {
         Folders.create(target);
         ExternalCommand.run(

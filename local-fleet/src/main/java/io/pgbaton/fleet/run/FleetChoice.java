@@ -11,14 +11,14 @@ import java.nio.file.Path;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
-/// Which fleet a command is about.
+/// The `--dir` option, which selects the fleet for a command.
 public final class FleetChoice {
 
     @Option(
             names = "--dir",
             paramLabel = "DIR",
-            description = "folder of the sandbox (default: .sandbox in the repository, or one below /var/tmp when the"
-                    + " servers' user cannot get there)")
+            description = "sandbox directory (default: .sandbox in the repository, or a directory in /var/tmp if the"
+                    + " servers' OS user cannot access the repository)")
     private Optional<Path> chosen = Optional.empty();
 
     public FleetFolder folder() {
@@ -40,7 +40,8 @@ public final class FleetChoice {
                         servers.name());
     }
 
-    /// Everybody may make a folder or a link there, and root gives all in it to the servers' user.
+    /// Rejects a path that another user created. Any user can create a directory or a link in /var/tmp, and root
+    /// changes the owner of its contents to the servers' OS user.
     static Path unlessAnothers(Path folder, String servers) {
         if (!Files.exists(folder, LinkOption.NOFOLLOW_LINKS)) {
             return folder;
@@ -51,9 +52,9 @@ public final class FleetChoice {
                     && (owner.equals(servers) || owner.equals(System.getProperty("user.name")))) {
                 return folder;
             }
-            throw new FleetException(folder + " was made by " + owner + ", who could change what is in it: remove it");
+            throw new FleetException(folder + " is owned by " + owner + ", who could modify its contents. Remove it.");
         } catch (IOException e) {
-            throw new FleetException(folder + " cannot be looked at: " + e.getMessage());
+            throw new FleetException("Cannot determine the owner of " + folder + ": " + e.getMessage());
         }
     }
 }

@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// A program of the fleet that belongs to no node: a broker, a service, the sinks, or the history database.
+/// A component that does not belong to a node: a broker, a service, the sinks or the history database.
 public final class FleetComponent {
 
     private static final String HISTORY = "history";
@@ -27,7 +27,7 @@ public final class FleetComponent {
         this.name = name;
     }
 
-    /// The part that `name` names; empty for anything else.
+    /// Returns the component with this name, if there is one.
     public static Optional<FleetComponent> named(Fleet fleet, String name) {
         return namesIn(fleet).filter(name::equals).findFirst().map(found -> new FleetComponent(fleet, found));
     }
@@ -48,7 +48,7 @@ public final class FleetComponent {
         return send(Signal.KILL, "kill -9 ");
     }
 
-    /// Shuts the program down cleanly and waits until it has exited.
+    /// Shuts the component down cleanly and waits until it has exited.
     public void stop() {
         send(Signal.TERM, "kill ");
         if (!Deadline.in(STOP_TIMEOUT).await(() -> processes().isEmpty())) {
@@ -64,7 +64,7 @@ public final class FleetComponent {
         Signal.CONT.sendTo(processes());
     }
 
-    /// False when it runs already.
+    /// Starts the component. Returns false if it is already running.
     public boolean start() {
         if (!processes().isEmpty()) {
             return false;

@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/// The stand-in for a host: a guard, its agent, their server, and whatever they have started.
+/// The processes of one node's simulated host: the guard, the agent, the server and their children.
 public final class Host {
 
     private static final Duration PATIENCE = Duration.ofSeconds(20);
@@ -36,7 +36,7 @@ public final class Host {
         return node;
     }
 
-    /// The guard, which starts the agent again when it dies.
+    /// Whether the guard, which restarts the agent, is running.
     public boolean guardRuns() {
         return guard().isPresent();
     }
@@ -45,7 +45,7 @@ public final class Host {
         return agent().isPresent();
     }
 
-    /// The agent that runs now: its guard starts a new one whenever it has died.
+    /// Returns the current agent process, which changes whenever the guard restarts the agent.
     public Optional<ProcessId> agent() {
         return ProcessId.in(fleet.folder().agentState(node).resolve("agent.pid"));
     }
@@ -54,7 +54,8 @@ public final class Host {
         return fleet.process(Fleet.guardOf(node));
     }
 
-    /// When the lease that was renewed through Kafka ends, in milliseconds of the host's clock; 0 without one.
+    /// Returns the expiry of the lease renewed through Kafka, in milliseconds on the host's clock, or 0 if there is
+    /// none.
     public long kafkaLeaseEnd() {
         Path file = fleet.folder().agentState(node).resolve("lease");
         try {
@@ -73,22 +74,22 @@ public final class Host {
         return server().postmaster().isPresent();
     }
 
-    /// Kills what `what` names, and answers in words what that was.
+    /// Kills the target and returns a description of what was killed.
     public String kill(FaultTarget what) {
         List<Long> victims = processesOf(what);
         if (victims.isEmpty()) {
-            throw new FleetException("nothing to kill: " + what.words() + " of " + node.label() + " does not run");
+            throw new FleetException("Nothing to kill: " + what.words() + " of " + node.label() + " is not running");
         }
         Signal.KILL.sendTo(victims);
         return "kill -9 " + what.words() + " of " + node.label() + " ("
                 + (victims.size() == 1 ? "pid " + victims.getFirst() : victims.size() + " processes") + ")";
     }
 
-    /// Freezes it: connections stay open and nothing answers.
+    /// Freezes the target. Its connections stay open but get no response.
     public String hang(FaultTarget what) {
         List<Long> victims = processesOf(what);
         if (victims.isEmpty()) {
-            throw new FleetException("nothing to freeze: " + what.words() + " of " + node.label() + " does not run");
+            throw new FleetException("Nothing to freeze: " + what.words() + " of " + node.label() + " is not running");
         }
         Signal.STOP.sendTo(victims);
         return "kill -STOP " + what.words() + " of " + node.label() + " (" + victims.size() + " processes)";
@@ -98,8 +99,8 @@ public final class Host {
         Signal.CONT.sendTo(processesOf(FaultTarget.HOST));
     }
 
-    /// Starts the guard, unless it runs: it starts the agent, or goes on with the one that runs; the server is the
-    /// agent's business.
+    /// Starts the guard unless it is running. The guard starts the agent or adopts a running one, and the agent
+    /// manages the server.
     public void start() {
         start(fleet.programs());
     }
@@ -116,7 +117,7 @@ public final class Host {
                 .send(Signal.HUP);
     }
 
-    /// Starts the server as a person would who knows nothing of agents.
+    /// Starts the server with `pg_ctl`, bypassing the agent.
     public void startServerByHand() {
         fleet.data(node).start(node.postgresPort(), fleet.folder().postgresLog(node));
     }
@@ -145,7 +146,7 @@ public final class Host {
         return pids;
     }
 
-    /// The guard first, so that it neither sees the others die nor starts them again.
+    /// Lists the guard first, so that it is killed before it can restart the others.
     private List<Long> everything() {
         Set<Long> pids = new LinkedHashSet<>();
         guard().ifPresent(guard -> pids.add(guard.pid()));

@@ -10,14 +10,14 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Which process listens on a port, as far as this user may know.
+/// Finds the process that listens on a port, as far as the current user can see it.
 final class PortHolder {
 
     private static final String LISTENING = "0A";
 
     private PortHolder() {}
 
-    /// `pid 1234 (java)`.
+    /// Returns a description such as `pid 1234 (java)`.
     static Optional<String> of(int port) {
         return inodeOf(port).flatMap(PortHolder::processWith);
     }

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/// What is checked before the first process starts: nothing half done is left behind by a refusal.
+/// Checks that run before the first process starts, so that a failed check leaves nothing partially started.
 public final class Preflight {
 
     /// Measured: an empty data directory with its first WAL is about 60 MB, and the demo adds to it.
@@ -25,7 +25,7 @@ public final class Preflight {
 
     private Preflight() {}
 
-    /// Refuses a folder in use; clears one whose processes are all gone.
+    /// Rejects a directory that is in use, and deletes one whose processes have all exited.
     static void makeRoom(FleetFolder folder) {
         StateFile file = new StateFile(folder.state());
         FleetState earlier = file.read().orElse(null);
@@ -42,35 +42,35 @@ public final class Preflight {
         if (!alive.isEmpty() || servers) {
             throw new FleetException(
                     earlier.complete()
-                            ? "a sandbox is up already in " + folder.root()
-                                    + ": ./sandbox status shows it, ./sandbox down ends it"
-                            : "an earlier sandbox in " + folder.root() + " came up only in part ("
+                            ? "A sandbox is already running in " + folder.root()
+                                    + ". Run ./sandbox status to inspect it or ./sandbox down to stop it."
+                            : "A partially started sandbox in " + folder.root() + " is still running ("
                                     + (alive.isEmpty() ? "servers" : String.join(", ", alive))
-                                    + " running): ./sandbox down ends it");
+                                    + "). Run ./sandbox down to stop it.");
         }
         Folders.delete(folder.root());
     }
 
-    /// A folder with something else in it is never taken over, since `down --purge` would remove it.
+    /// Rejects a directory with other contents, because `down --purge` would delete them.
     private static void refuseForeign(Path root) {
         if (!Files.isDirectory(root)) {
             return;
         }
         try (Stream<Path> entries = Files.list(root)) {
             if (entries.findAny().isPresent()) {
-                throw new FleetException(root + " is not empty and not a sandbox: choose another one with --dir");
+                throw new FleetException(root + " is not empty and is not a sandbox. Choose another directory with --dir.");
             }
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot look into " + root, e);
+            throw new UncheckedIOException("Cannot list " + root, e);
         }
     }
 
     static void requirePorts(Map<Integer, String> ports, FleetPlan plan) {
         ports.forEach((port, what) -> {
             if (!FreePort.isFree(port)) {
-                throw new FleetException("port " + port + ", meant for the " + what + ", is in use"
+                throw new FleetException("Port " + port + ", needed for the " + what + ", is in use"
                         + PortHolder.of(port).map(holder -> " by " + holder).orElse("")
-                        + ": stop that, or choose other ports with --base-port (now " + plan.basePort() + ")");
+                        + ". Stop that process, or choose other ports with --base-port (currently " + plan.basePort() + ").");
             }
         });
     }
@@ -80,11 +80,11 @@ public final class Preflight {
         try {
             long free = Files.getFileStore(root).getUsableSpace() / (1024 * 1024);
             if (free < needed) {
-                throw new FleetException(root + " has " + free + " MB free, and this fleet needs about " + needed
-                        + " MB: make room, or choose another folder with --dir");
+                throw new FleetException(root + " has " + free + " MB free, but this fleet needs about " + needed
+                        + " MB. Free some disk space, or choose another directory with --dir.");
             }
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot find out how much room " + root + " has", e);
+            throw new UncheckedIOException("Cannot determine the free space in " + root, e);
         }
     }
 }

@@ -68,7 +68,7 @@ final class StartupWatch {
         servers.execute(fleet.plan().history(), "postgres", List.of("CREATE DATABASE pgbaton"));
     }
 
-    /// Registers the first primary, makes the demo's database on it, has every standby cloned.
+    /// Registers the initial primary, creates the demo's database and clones all standbys.
     void becomeWhole(ClusterPlan cluster, ConsoleOutput terminal) {
         long begin = System.nanoTime();
         NodePlan primary = cluster.firstPrimary();
@@ -114,13 +114,13 @@ final class StartupWatch {
             }
         });
         if (!seen) {
-            throw new FleetException("the servers stream, and the monitor does not say so: "
-                    + ServiceKind.MONITOR.url(fleet.plan()) + "/api/v1/clusters; its log is "
+            throw new FleetException("The standbys are streaming, but the monitor does not report all clusters as"
+                    + " healthy. See " + ServiceKind.MONITOR.url(fleet.plan()) + "/api/v1/clusters and "
                     + fleet.folder().log(service));
         }
     }
 
-    /// Asks until the request is taken up: the failover service may not have heard of the node yet.
+    /// Retries until the request is accepted, because the failover service may not know the node yet.
     private void ask(NodePlan node, Request.Wish wish) {
         FailoverApi failover = new FailoverApi(fleet.login());
         StringBuilder why = new StringBuilder();
@@ -134,8 +134,8 @@ final class StartupWatch {
             }
         });
         if (!accepted) {
-            throw new FleetException("the failover service does not take up "
-                    + wish.getClass().getSimpleName() + " of " + node.label() + ": " + why);
+            throw new FleetException("The failover service did not accept "
+                    + wish.getClass().getSimpleName() + " for " + node.label() + ": " + why);
         }
     }
 

@@ -24,8 +24,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.Stream;
 
-/// Ends everything of a fleet that runs: the recorded processes, and what works in its data directories. Nothing is
-/// found by name.
+/// Stops all processes of a fleet: the recorded ones, and those that run in its data directories. It never selects
+/// processes by name.
 public final class TakeDown {
 
     private static final Duration TERM_PATIENCE = Duration.ofSeconds(20);
@@ -42,11 +42,12 @@ public final class TakeDown {
     public static TakeDown of(FleetFolder folder) {
         FleetState state = new StateFile(folder.state())
                 .read()
-                .orElseThrow(() -> new FleetException("there is no sandbox in " + folder.root()));
+                .orElseThrow(() -> new FleetException("There is no sandbox in " + folder.root()));
         return new TakeDown(folder, state);
     }
 
-    /// Guards first: each stops its server and its agent, as a service manager would have it. Then the rest.
+    /// Stops the guards first, each of which stops its server and agent as under a service manager. Then stops the
+    /// remaining processes.
     public void cleanly() {
         Collection<ProcessId> processes = living();
         Signal.CONT.sendTo(processes.stream().map(ProcessId::pid).toList());
@@ -56,14 +57,14 @@ public final class TakeDown {
                 .map(Map.Entry::getValue)
                 .toList();
         end(guards);
-        // of guards that had been killed
+        // Agents whose guard was killed.
         end(agents().toList());
         stopServers();
         end(living());
         atOnce();
     }
 
-    /// SIGKILL to everything.
+    /// Sends SIGKILL to all processes.
     public void atOnce() {
         boolean gone = Deadline.in(KILL_PATIENCE).await(() -> {
             List<Long> pids = Stream.concat(
@@ -75,16 +76,16 @@ public final class TakeDown {
             return pids.isEmpty();
         });
         if (!gone) {
-            throw new FleetException("some processes of the sandbox in " + folder.root() + " do not end");
+            throw new FleetException("Some processes of the sandbox in " + folder.root() + " did not exit");
         }
     }
 
-    /// An agent whose guard was killed belongs to a session that nobody leads any more.
+    /// Includes the process itself, because an agent whose guard was killed is not a session leader.
     private static Stream<Long> withSession(ProcessId process) {
         return Stream.concat(Stream.of(process.pid()), process.session().stream());
     }
 
-    /// Removes the folder; call it when everything has ended.
+    /// Deletes the fleet's directory. All processes must have exited.
     public void purge() {
         Folders.delete(folder.root());
     }
@@ -117,15 +118,15 @@ public final class TakeDown {
                         try {
                             new SandboxDataDirectory(binaries, user, server.path()).stop(StopMode.FAST);
                         } catch (FleetException e) {
-                            // it is killed right after; a server that does not stop cleanly is often why somebody
-                            // says down
+                            // The server is killed next. A server that cannot stop cleanly is a common reason to
+                            // run `down`.
                             System.err.println(e.getMessage());
                         }
                     }));
         }
     }
 
-    /// A data directory and what works in it.
+    /// A data directory and its processes.
     record Server(Path path) {
         PostgresProcesses processes() {
             return new PostgresProcesses(path);

@@ -1,4 +1,4 @@
-/// Bringing a fleet up, breaking it, and taking it down.
+/// Runs a fleet: generates its configuration, starts it, injects faults and stops it.
 @NullMarked
 package io.pgbaton.fleet.run;
 

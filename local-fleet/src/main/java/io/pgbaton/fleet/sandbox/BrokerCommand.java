@@ -10,8 +10,8 @@ import picocli.CommandLine.Option;
 
 @Command(
         name = "broker",
-        description = "Starts one Kafka broker and nothing else, for services and agents that you start yourself"
-                + " (docs/user-guide.md). `down` ends it.",
+        description = "Starts only a Kafka broker, for services and agents that you start manually"
+                + " (docs/getting-started/tutorial.md). Use `down` to stop it.",
         mixinStandardHelpOptions = true)
 final class BrokerCommand implements Runnable {
 
@@ -21,7 +21,7 @@ final class BrokerCommand implements Runnable {
     @Option(
             names = "--base-port",
             paramLabel = "PORT",
-            description = "it listens here, its controller five ports above (default: ${DEFAULT-VALUE})")
+            description = "broker port; the controller uses PORT + 5 (default: ${DEFAULT-VALUE})")
     private int basePort = FleetPlan.DEFAULT_BASE_PORT;
 
     @Override

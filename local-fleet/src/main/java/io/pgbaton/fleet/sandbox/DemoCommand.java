@@ -20,12 +20,12 @@ import picocli.CommandLine.Option;
 
 @Command(
         name = "demo",
-        description = "Tells the whole story: a client writes continuously, the primary's postmaster is killed, then a"
-                + " whole host, then the old one comes back. Prints what happened when, and checks it.",
+        description = "Runs a failover demo. While a client writes, it kills the primary's postmaster, then a whole"
+                + " host, and then rejoins that host. Prints a timeline and checks the outcome.",
         footer = {
             "",
-            "The exit status is not 0 when acknowledged rows are lost, two servers took writes, or a mail, a webhook or"
-                    + " an event is missing. Times are told, and fail nothing: they say as much about the machine."
+            "The exit status is nonzero if acknowledged rows are lost, two servers accept writes at once, or a mail,"
+                    + " webhook or event is missing. Timings depend on the machine and never cause a failure."
         },
         mixinStandardHelpOptions = true)
 final class DemoCommand implements Callable<Integer> {
@@ -33,19 +33,19 @@ final class DemoCommand implements Callable<Integer> {
     @Mixin
     private FleetChoice choice = new FleetChoice();
 
-    @Option(names = "--json", description = "print one JSON object and nothing else to standard output")
+    @Option(names = "--json", description = "print only a JSON object to standard output")
     private boolean json;
 
     @Option(
             names = "--rounds",
             paramLabel = "N",
-            description = "kill a postmaster this often, for a median (default: ${DEFAULT-VALUE})")
+            description = "number of postmaster kills, for a median (default: ${DEFAULT-VALUE})")
     private int rounds = 1;
 
     @Option(
             names = "--history-down",
-            description = "stop the history database while the first postmaster is killed: the failover does not need"
-                    + " it, and nothing is missing in it afterwards")
+            description = "stop the history database during the first failover, to show that failover does not depend"
+                    + " on it and that no events are lost")
     private boolean historyDown;
 
     @Override
@@ -73,10 +73,10 @@ final class DemoCommand implements Callable<Integer> {
     }
 
     private static void conclude(DemoReport report, ConsoleOutput terminal) {
-        terminal.title("What it comes to");
+        terminal.title("Summary");
         terminal.say("  " + report.rows().acknowledged() + " rows acknowledged; lost: "
-                + report.rows().lostInCrash() + " with a postmaster, "
-                + report.rows().lostWithHost().rows() + " with a host (asynchronous: what no standby had received)");
+                + report.rows().lostInCrash() + " in postmaster crashes, "
+                + report.rows().lostWithHost().rows() + " with the host (not yet replicated to a standby)");
         for (DemoCheck check : report.checks()) {
             String held = check.slow() ? "~" : terminal.good("✓");
             terminal.say("  " + (check.holds() ? held : terminal.bad("✗")) + " " + check.what() + ": " + check.found()

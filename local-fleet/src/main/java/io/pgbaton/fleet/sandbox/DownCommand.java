@@ -10,14 +10,14 @@ import picocli.CommandLine.Option;
 
 @Command(
         name = "down",
-        description = "Stops everything. Logs and data stay to be read, until the next `up` begins anew.",
+        description = "Stops the fleet. Logs and data are kept until the next `up`.",
         mixinStandardHelpOptions = true)
 final class DownCommand implements Runnable {
 
     @Mixin
     private FleetChoice choice = new FleetChoice();
 
-    @Option(names = "--purge", description = "remove the folder, too; then nothing needs to stop cleanly")
+    @Option(names = "--purge", description = "kill all processes and delete the sandbox directory")
     private boolean purge;
 
     @Override
@@ -28,11 +28,11 @@ final class DownCommand implements Runnable {
         if (purge) {
             takeDown.atOnce();
             takeDown.purge();
-            terminal.say("the sandbox is down, and " + folder.root() + " is removed");
+            terminal.say("The sandbox is stopped, and " + folder.root() + " was deleted.");
         } else {
             takeDown.cleanly();
-            terminal.say("the sandbox is down; its files stay in " + folder.root()
-                    + " (./sandbox down --purge removes them)");
+            terminal.say("The sandbox is stopped. Its files remain in " + folder.root()
+                    + " (./sandbox down --purge deletes them).");
         }
     }
 }

@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Where everything of a fleet can be reached.
+/// Prints the addresses of a fleet's components.
 public final class FleetAddresses {
 
     private FleetAddresses() {}
@@ -20,7 +20,7 @@ public final class FleetAddresses {
         FleetPlan plan = fleet.plan();
         terminal.title("Addresses");
         List<List<String>> rows = new ArrayList<>();
-        rows.add(List.of("page", page(fleet)));
+        rows.add(List.of("web UI", page(fleet)));
         rows.add(List.of("REST", ServiceKind.MONITOR.url(plan) + "/api/v1/clusters"));
         rows.add(List.of("requests", ServiceKind.FAILOVER.url(plan) + "/api/v1/clusters/CLUSTER/requests"));
         rows.add(List.of("deliveries", ServiceKind.NOTIFIER.url(plan) + "/api/v1/deliveries"));
@@ -42,12 +42,13 @@ public final class FleetAddresses {
         terminal.say("  export PATH=" + bin + ":$PATH      # pgbaton cluster show orders");
         if (plan.secured()) {
             terminal.say(
-                    "  pgbaton token link             # the page once more: its link is good once, for ten minutes");
+                    "  pgbaton token link             # a new web UI login link (single use, valid for 10 minutes)");
         }
         terminal.say("  ./sandbox kill " + plan.nodes().getFirst().label() + "    ./sandbox status    ./sandbox demo");
     }
 
-    /// Logs in whoever opens it first. Browsers send nobody what stands behind a `#`.
+    /// Returns the URL of the web UI. In a secured fleet, it has a single-use login code in the fragment, which
+    /// browsers do not send to servers.
     private static String page(Fleet fleet) {
         String page = ServiceKind.MONITOR.url(fleet.plan()) + "/";
         return fleet.plan().secured() ? page + "login#code=" + new MonitorApi(fleet.login()).loginCode() : page;

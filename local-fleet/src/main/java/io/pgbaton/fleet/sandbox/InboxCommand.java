@@ -15,17 +15,17 @@ import picocli.CommandLine.Option;
 
 @Command(
         name = "inbox",
-        description = "The mail and the webhooks received so far, with the verdict on each webhook's signature.",
+        description = "Lists the received mail and webhooks, and whether each webhook's signature is valid.",
         mixinStandardHelpOptions = true)
 final class InboxCommand implements Runnable {
 
     @Mixin
     private FleetChoice choice = new FleetChoice();
 
-    @Option(names = "--full", description = "with the whole text of each")
+    @Option(names = "--full", description = "include the message bodies")
     private boolean full;
 
-    @Option(names = "--json", description = "as JSON, one list")
+    @Option(names = "--json", description = "print a JSON array")
     private boolean json;
 
     @Override
@@ -38,7 +38,7 @@ final class InboxCommand implements Runnable {
             return;
         }
         if (messages.isEmpty()) {
-            terminal.say("nothing yet: ./sandbox kill orders/n1 gives them something to write about");
+            terminal.say("No messages yet. Run ./sandbox kill orders/n1 to trigger some.");
         }
         for (ReceivedMessage message : messages) {
             terminal.say(line(message, terminal));
@@ -51,8 +51,8 @@ final class InboxCommand implements Runnable {
     private static String line(ReceivedMessage message, ConsoleOutput terminal) {
         String verdict = switch (message.verified()) {
             case null -> "";
-            case Boolean right when right -> terminal.good("  signature right");
-            case Boolean _ -> terminal.bad("  SIGNATURE WRONG");
+            case Boolean right when right -> terminal.good("  signature valid");
+            case Boolean _ -> terminal.bad("  SIGNATURE INVALID");
         };
         return message.at().truncatedTo(ChronoUnit.MILLIS) + "  "
                 + (message.kind() == ReceivedMessage.Kind.MAIL ? "mail   " : "webhook") + "  "

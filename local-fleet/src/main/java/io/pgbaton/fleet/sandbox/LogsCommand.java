@@ -17,21 +17,21 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "logs",
-        description = "Shows the end of the logs of a node (its agent's and its server's) or of a program.",
-        footer = {"", "Programs: failover, failover-2, monitor, notifier, kafka-1, history, sinks."},
+        description = "Shows the last lines of a node's agent log and server log, or of a component's log file.",
+        footer = {"", "Components: failover, failover-2, monitor, notifier, kafka-1, history, sinks."},
         mixinStandardHelpOptions = true)
 final class LogsCommand implements Callable<Integer> {
 
     @Mixin
     private FleetChoice choice = new FleetChoice();
 
-    @Parameters(paramLabel = "NODE|PROGRAM", description = "such as orders/n1 or failover")
+    @Parameters(paramLabel = "NODE|COMPONENT", description = "such as orders/n1 or failover")
     private String name = "";
 
-    @Option(names = "-f", description = "go on showing what is added")
+    @Option(names = "-f", description = "follow the log files")
     private boolean follow;
 
-    @Option(names = "-n", paramLabel = "LINES", description = "how many lines (default: ${DEFAULT-VALUE})")
+    @Option(names = "-n", paramLabel = "LINES", description = "number of lines (default: ${DEFAULT-VALUE})")
     private int lines = 40;
 
     @Override
@@ -44,7 +44,7 @@ final class LogsCommand implements Callable<Integer> {
         try {
             return new ProcessBuilder(words).inheritIO().start().waitFor();
         } catch (IOException e) {
-            throw new FleetException("cannot show the logs of " + name + ": " + e.getMessage(), e);
+            throw new FleetException("Cannot show the logs of " + name + ": " + e.getMessage(), e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return 130;

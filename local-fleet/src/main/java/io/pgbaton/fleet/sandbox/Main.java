@@ -5,10 +5,10 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 import picocli.CommandLine;
 
-/// The program behind `./sandbox`.
+/// The entry point of `./sandbox`.
 public final class Main {
 
-    /// Kept, since a logger that nobody holds forgets its level.
+    /// A strong reference, because a logger that is garbage-collected loses its level.
     private static final Logger ROOT = Logger.getLogger("");
 
     private Main() {}
@@ -18,7 +18,7 @@ public final class Main {
         System.exit(SandboxCommand.line().execute(arguments));
     }
 
-    /// Operating errors are for a person: one clear line. Anything else is our mistake and keeps its trace.
+    /// Prints a [FleetException] as one line. Any other exception is a bug and keeps its stack trace.
     public static CommandLine plainly(CommandLine line) {
         return line.setExecutionExceptionHandler((e, failed, _) -> {
             if (!(e instanceof FleetException)) {

@@ -8,27 +8,27 @@ import io.pgbaton.fleet.sandbox.control.SwitchoverCommand;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
-/// `./sandbox`.
+/// The top-level `./sandbox` command.
 @Command(
         name = "sandbox",
         synopsisSubcommandLabel = "COMMAND",
-        header = "A whole pgbaton fleet on this machine: Kafka, PostgreSQL clusters, agents, services.",
+        header = "Runs a complete pgbaton fleet on this machine: Kafka, PostgreSQL clusters, agents and services.",
         description = {
             "",
-            "Begin with:",
-            "  ./sandbox up                    two clusters, orders (3 nodes) and billing (2)",
-            "  ./sandbox status                who is primary, who follows, what runs",
-            "  ./sandbox kill orders/n1        kill -9 for the primary's postmaster",
-            "  ./sandbox status                another one took over, n1 is back as a standby",
-            "  ./sandbox inbox                 the mail and the webhooks that said so",
-            "  ./sandbox demo                  the whole story by itself, with a client that never stops",
-            "  ./sandbox down --purge          everything gone",
+            "Getting started:",
+            "  ./sandbox up                    start two clusters: orders (3 nodes) and billing (2 nodes)",
+            "  ./sandbox status                show the primaries, standbys and services",
+            "  ./sandbox kill orders/n1        kill the primary's postmaster",
+            "  ./sandbox status                a standby was promoted, and n1 rejoined as a standby",
+            "  ./sandbox inbox                 show the resulting mail and webhooks",
+            "  ./sandbox demo                  run a scripted failover demo under client load",
+            "  ./sandbox down --purge          stop the fleet and delete its files",
             ""
         },
         footer = {
             "",
-            "A NODE is written orders/n1 or orders-1. Every process is recorded when it is started; nothing is",
-            "ever killed by its name. Colours appear on a terminal only; NO_COLOR=1 leaves them out there, too."
+            "Specify a NODE as orders/n1 or orders-1. The sandbox kills only processes that belong to it, and",
+            "never selects them by name. Colors are used only on a terminal. Set NO_COLOR=1 to disable them."
         },
         mixinStandardHelpOptions = true,
         subcommands = {

@@ -17,11 +17,11 @@ import picocli.CommandLine.Mixin;
 
 @Command(
         name = "status",
-        description = "What runs, and what every server says of itself (asked over SQL, not over pgbaton).",
+        description = "Shows the running processes and the state of each server, queried directly over SQL.",
         mixinStandardHelpOptions = true)
 final class StatusCommand implements Runnable {
 
-    /// A first login in a new process takes more than a second on a slow machine.
+    /// The first login of a new JVM takes more than a second on a slow machine.
     private static final Duration PATIENCE = Duration.ofSeconds(3);
 
     @Mixin
@@ -45,7 +45,7 @@ final class StatusCommand implements Runnable {
             Optional<ServerSnapshot> look = servers.look(node);
             rows.add(List.of(
                     node.label(),
-                    look.map(StatusCommand::role).orElse(host.serverRuns() ? "does not answer" : "down"),
+                    look.map(StatusCommand::role).orElse(host.serverRuns() ? "not responding" : "down"),
                     look.map(l -> Integer.toString(l.timeline())).orElse("-"),
                     look.map(ServerSnapshot::lsn).orElse("-"),
                     look.filter(ServerSnapshot::isPrimary)
@@ -61,7 +61,7 @@ final class StatusCommand implements Runnable {
         String agent = host.agentRuns() ? "running" : "down";
         return host.guardRuns() == host.agentRuns()
                 ? agent
-                : agent + (host.guardRuns() ? ", guard runs" : ", no guard");
+                : agent + (host.guardRuns() ? ", guard running" : ", no guard");
     }
 
     private static String role(ServerSnapshot look) {
@@ -73,7 +73,7 @@ final class StatusCommand implements Runnable {
 
     private static List<List<String>> programs(Fleet fleet) {
         List<List<String>> rows = new ArrayList<>();
-        rows.add(List.of("PROGRAM", "STATE", "ADDRESS"));
+        rows.add(List.of("COMPONENT", "STATE", "ADDRESS"));
         for (int broker = 1; broker <= fleet.plan().brokers(); broker++) {
             rows.add(program(
                     fleet, Fleet.brokerName(broker), "127.0.0.1:" + fleet.plan().brokerPort(broker)));

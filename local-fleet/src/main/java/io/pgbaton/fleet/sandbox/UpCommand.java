@@ -14,7 +14,7 @@ import picocli.CommandLine.Option;
 
 @Command(
         name = "up",
-        description = "Brings a fleet up and prints every address. Without --clusters and --standbys: orders with two"
+        description = "Starts a fleet and prints its addresses. By default, it has two clusters: orders with two"
                 + " standbys and billing with one.",
         mixinStandardHelpOptions = true)
 final class UpCommand implements Runnable {
@@ -34,25 +34,25 @@ final class UpCommand implements Runnable {
     @Option(names = "--clusters", paramLabel = "N", description = "clusters, at most 30 (default: 2)")
     private Optional<Integer> clusters = Optional.empty();
 
-    @Option(names = "--standbys", paramLabel = "N", description = "standbys of each cluster, at most 8")
+    @Option(names = "--standbys", paramLabel = "N", description = "standbys per cluster, at most 8")
     private Optional<Integer> standbys = Optional.empty();
 
     @Option(
             names = "--base-port",
             paramLabel = "PORT",
-            description = "all ports lie from here to 1000 above it (default: ${DEFAULT-VALUE})")
+            description = "first of the 1000 ports that the fleet may use (default: ${DEFAULT-VALUE})")
     private int basePort = FleetPlan.DEFAULT_BASE_PORT;
 
     @Option(
             names = "--agent",
             paramLabel = "LINE",
-            description = "a line of every agent's configuration, such as lease=10s; several may be given")
+            description = "add a configuration line to every agent, such as lease=10s (repeatable)")
     private List<String> agent = List.of();
 
     @Option(
             names = "--insecure",
             description =
-                    "without certificates, signatures, TLS and logins: everybody on this machine may do everything")
+                    "disable certificates, signatures, TLS and authentication; any local user has full access")
     private boolean insecure;
 
     @Override

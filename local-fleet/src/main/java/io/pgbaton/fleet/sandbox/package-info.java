@@ -1,4 +1,4 @@
-/// `./sandbox`, a command a file: a fleet brought up, looked at, and taken down.
+/// The `./sandbox` commands, one class each. They start, inspect, break, repair and stop a fleet.
 @NullMarked
 package io.pgbaton.fleet.sandbox;
 

@@ -18,7 +18,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 
-/// A monitor as people start it, on a bus and a database of the caller's. It may be killed and started again.
+/// A monitor process started with its regular launcher, against the caller's Kafka and database. It can be killed
+/// and restarted.
 public final class MonitorProcess implements AutoCloseable {
 
     private static final Duration PATIENCE = Duration.ofMinutes(3);
@@ -32,7 +33,7 @@ public final class MonitorProcess implements AutoCloseable {
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private Process process;
 
-    /// Started. `options` are for its JVM.
+    /// Starts the monitor with the JVM options in `options`.
     public MonitorProcess(Installation installation, String bootstrapServers, PostgresServer history, String options) {
         this.installation = installation;
         this.options = options;
@@ -44,7 +45,7 @@ public final class MonitorProcess implements AutoCloseable {
                     quarkus.datasource.username=postgres
                     """.formatted(bootstrapServers, port, history.jdbcUrl()));
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot configure a monitor in " + folder, e);
+            throw new UncheckedIOException("Cannot configure a monitor in " + folder, e);
         }
         this.process = launch();
     }
@@ -73,11 +74,11 @@ public final class MonitorProcess implements AutoCloseable {
         try {
             return builder.start();
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot start a monitor", e);
+            throw new UncheckedIOException("Cannot start the monitor", e);
         }
     }
 
-    /// SIGKILL.
+    /// Sends SIGKILL and waits for the process to exit.
     public void kill() {
         process.destroyForcibly();
         Deadline.in(ANSWER).await(() -> !process.isAlive());
@@ -86,7 +87,7 @@ public final class MonitorProcess implements AutoCloseable {
     public void awaitReady() {
         boolean ready = Deadline.in(PATIENCE).await(() -> !process.isAlive() || answers("/q/health/ready"));
         if (!ready || !process.isAlive()) {
-            throw new FleetException("the monitor is not ready:\n" + Folders.lastLinesOf(log(), 20));
+            throw new FleetException("The monitor did not become ready:\n" + Folders.lastLinesOf(log(), 20));
         }
     }
 
@@ -107,7 +108,7 @@ public final class MonitorProcess implements AutoCloseable {
                     HttpResponse.BodyHandlers.ofString());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new FleetException("interrupted", e);
+            throw new FleetException("Interrupted", e);
         }
     }
 
@@ -115,17 +116,17 @@ public final class MonitorProcess implements AutoCloseable {
         try {
             HttpResponse<String> answer = send(path);
             if (answer.statusCode() != 200) {
-                throw new FleetException("the monitor answers " + answer.statusCode() + " to " + path);
+                throw new FleetException("The monitor returned status " + answer.statusCode() + " for " + path);
             }
             return answer.body();
         } catch (IOException e) {
-            throw new FleetException("the monitor does not answer:\n" + Folders.lastLinesOf(log(), 20), e);
+            throw new FleetException("The monitor did not respond:\n" + Folders.lastLinesOf(log(), 20), e);
         }
     }
 
     public ProcessUsage usage() {
         return ProcessUsage.of(
-                ProcessId.of(process.pid()).orElseThrow(() -> new FleetException("the monitor has ended")));
+                ProcessId.of(process.pid()).orElseThrow(() -> new FleetException("The monitor has exited")));
     }
 
     public long pid() {

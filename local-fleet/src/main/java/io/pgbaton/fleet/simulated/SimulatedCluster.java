@@ -23,7 +23,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.stream.IntStream;
 
-/// What a primary and two standbys that are well say, and the failover service of them.
+/// Builds the records that a healthy primary, its two standbys and the failover service publish.
 record SimulatedCluster(ClusterId id) {
 
     static final int NODES = 3;
@@ -75,7 +75,7 @@ record SimulatedCluster(ClusterId id) {
         return new NodeDescribed(id, new NodeId(node), BOOT, profile(node), readiness, null, null, clock);
     }
 
-    /// `beat` is how often it has spoken; the log grows by 64 kB each time.
+    /// Returns the heartbeat with the given sequence number. The WAL advances by 64 kB per heartbeat.
     Heartbeat beats(int node, long beat) {
         Lsn end = new Lsn(0x1000_0000L + beat * 0x1_0000);
         boolean primary = node == PRIMARY.value();
@@ -100,6 +100,6 @@ record SimulatedCluster(ClusterId id) {
                 at,
                 id,
                 new ClusterEvent.Subject(EventKind.SERVER_UP.wireName(), new NodeId(2), TERM, null),
-                new ClusterEvent.Outcome(true, EventKind.SERVER_UP.severity(), "the server of n2 is up", Map.of()));
+                new ClusterEvent.Outcome(true, EventKind.SERVER_UP.severity(), "The server of n2 is up", Map.of()));
     }
 }

@@ -2,16 +2,16 @@ package io.pgbaton.fleet.simulated;
 
 import io.pgbaton.fleet.postgres.PostgresServer;
 
-/// The day before a monitor was started, as its roll-ups would have it, for the first clusters of a [SimulatedFleet].
+/// Generates one day of past rollups for the first clusters of a [SimulatedFleet].
 public final class SimulatedDay {
 
-    /// As many rows of one minute fill a page. So each minute of a cluster stands in a page of its own, as in a fleet
-    /// of thousands, whose whole day would take an hour to write.
+    /// Enough clusters that the rows of one minute fill a database page. Each minute of a cluster is then on a
+    /// separate page, as in a fleet of thousands, whose full day would take an hour to write.
     private static final int CLUSTERS = 30;
 
     private SimulatedDay() {}
 
-    /// The monitor has to have made its tables.
+    /// Inserts the rollups. The monitor must already have created its tables.
     public static void write(PostgresServer history) {
         history.execute("""
                 SET TimeZone = 'UTC';

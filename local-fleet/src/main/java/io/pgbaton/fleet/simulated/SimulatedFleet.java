@@ -17,10 +17,11 @@ import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
-/// Many clusters of three nodes that say on a real bus what real ones say, evenly spread: each node a heartbeat a
-/// second and its description every ten; the failover service each cluster's view; and now and then an event.
+/// Publishes the records of many simulated three-node clusters to a real broker, evenly spread over time. Each node
+/// sends a heartbeat every second and its description every ten seconds. The fleet also publishes each cluster's
+/// view and occasional events.
 ///
-/// As a program: `SimulatedFleet BOOTSTRAP-SERVERS CLUSTERS`, until it is ended.
+/// Usage as a standalone process: `SimulatedFleet BOOTSTRAP-SERVERS CLUSTERS`. It runs until it is killed.
 public final class SimulatedFleet implements AutoCloseable {
 
     private static final int SLICES = 50;
@@ -66,12 +67,13 @@ public final class SimulatedFleet implements AutoCloseable {
         speaker.start();
     }
 
-    /// Heartbeats of standbys that the bus has: each is worth a row of the history. Exact once it is closed.
+    /// Returns the number of standby heartbeats that Kafka acknowledged. Each yields one history row. The count is
+    /// exact after `close`.
     public long standbyBeats() {
         return standbyBeats.get();
     }
 
-    /// Records that the bus may have or not have.
+    /// Returns the number of failed sends. Kafka may or may not have stored those records.
     public long failed() {
         return failed.get();
     }

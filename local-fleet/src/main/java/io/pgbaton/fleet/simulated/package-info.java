@@ -1,4 +1,4 @@
-/// Clusters that only speak, and a monitor that listens to them: what is said of thousands of servers needs none.
+/// Simulated clusters and a real monitor, for load tests with thousands of nodes and no real servers.
 @NullMarked
 package io.pgbaton.fleet.simulated;
 

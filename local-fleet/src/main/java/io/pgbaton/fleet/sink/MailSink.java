@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.Properties;
 import org.subethamail.smtp.server.SMTPServer;
 
-/// Receives mail and keeps it.
+/// An SMTP server that stores the mail it receives.
 public final class MailSink implements AutoCloseable {
 
     private final SMTPServer server;
@@ -48,7 +48,7 @@ public final class MailSink implements AutoCloseable {
         }
     }
 
-    /// The text of a plain message; anything else as it came.
+    /// Returns the body of a plain-text message, or else the raw message.
     private static String textOf(byte[] message) {
         try {
             return parsed(message).getContent() instanceof String text

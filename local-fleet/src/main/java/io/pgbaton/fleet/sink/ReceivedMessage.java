@@ -5,8 +5,8 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// One message that a sink received. A webhook's `id` is what its sender calls it; `title` is a mail's subject or a
-/// webhook's event type. `verified` says whether a webhook's signature is right; mail has none.
+/// A message that a sink received. `id` is a webhook's message ID, and `title` is a mail's subject or a webhook's
+/// event type. `verified` is whether a webhook's signature is valid, and null for mail.
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record ReceivedMessage(
         Kind kind, Instant at, Envelope envelope, @Nullable Boolean verified, String body) {
@@ -16,7 +16,7 @@ public record ReceivedMessage(
         WEBHOOK
     }
 
-    /// From whom, to whom, about what.
+    /// The sender, recipients and title of a message.
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
     public record Envelope(@Nullable String id, @Nullable String from, List<String> to, String title) {
 

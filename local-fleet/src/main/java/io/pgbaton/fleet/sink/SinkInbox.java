@@ -15,7 +15,7 @@ import java.util.Locale;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 
-/// The messages received, one JSON file each, so that another program can read them while they come in.
+/// Stores received messages as one JSON file each, so that another process can read them as they arrive.
 public final class SinkInbox {
 
     private static final ObjectMapper JSON = JsonCodec.mapper();
@@ -40,11 +40,11 @@ public final class SinkInbox {
             JSON.writerWithDefaultPrettyPrinter().writeValue(unfinished.toFile(), message);
             Files.move(unfinished, folder.resolve(name), StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot keep a message in " + folder, e);
+            throw new UncheckedIOException("Cannot store a message in " + folder, e);
         }
     }
 
-    /// In the order they came.
+    /// Returns all messages in order of arrival.
     public List<ReceivedMessage> messages() {
         return files().stream().map(SinkInbox::read).toList();
     }
@@ -58,7 +58,7 @@ public final class SinkInbox {
         } catch (NoSuchFileException e) {
             return List.of();
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot read " + folder, e);
+            throw new UncheckedIOException("Cannot read " + folder, e);
         }
     }
 
@@ -66,7 +66,7 @@ public final class SinkInbox {
         try {
             return JSON.readValue(file.toFile(), ReceivedMessage.class);
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot read " + file, e);
+            throw new UncheckedIOException("Cannot read " + file, e);
         }
     }
 }

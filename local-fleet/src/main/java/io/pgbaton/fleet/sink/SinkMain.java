@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.util.concurrent.CountDownLatch;
 
-/// The program of both sinks: `SinkMain INBOX SMTP-PORT HTTP-PORT`, with the webhooks' secret in the environment.
+/// Runs both sinks: `SinkMain INBOX SMTP-PORT HTTP-PORT`. The webhook secret is read from the environment.
 public final class SinkMain {
 
     /// The environment variable with the webhooks' secret.
@@ -19,7 +19,7 @@ public final class SinkMain {
         Clock clock = Clock.systemUTC();
         try (MailSink _ = new MailSink(Integer.parseInt(arguments[1]), inbox, clock);
                 WebhookSink _ = new WebhookSink(Integer.parseInt(arguments[2]), inbox, signature, clock)) {
-            System.out.println("listening on ports " + arguments[1] + " (SMTP) and " + arguments[2] + " (webhooks)");
+            System.out.println("Listening on ports " + arguments[1] + " (SMTP) and " + arguments[2] + " (webhooks)");
             new CountDownLatch(1).await();
         }
     }

@@ -11,8 +11,8 @@ import java.util.Base64;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
-/// Checks a webhook as Standard Webhooks tells its receivers to: HMAC-SHA256 over id, time and body, and a time
-/// that is not long ago, so that a recorded message cannot be sent again later.
+/// Verifies webhooks as the Standard Webhooks specification requires: an HMAC-SHA256 over the ID, timestamp and
+/// body, and a recent timestamp to prevent replay.
 public final class WebhookSignature {
 
     private static final String PREFIX = "whsec_";
@@ -26,7 +26,7 @@ public final class WebhookSignature {
         this.key = new SecretKeySpec(Base64.getDecoder().decode(encoded), "HmacSHA256");
     }
 
-    /// The three headers of a message, as they came.
+    /// The three signature headers of a message, as received.
     public record Headers(String id, String timestamp, String signatures) {}
 
     public boolean verifies(Headers headers, byte[] body, Instant now) {
@@ -49,7 +49,7 @@ public final class WebhookSignature {
             mac.update((id + "." + timestamp + ".").getBytes(StandardCharsets.UTF_8));
             return Base64.getEncoder().encodeToString(mac.doFinal(body));
         } catch (NoSuchAlgorithmException | InvalidKeyException e) {
-            throw new IllegalStateException("every JDK has HmacSHA256", e);
+            throw new IllegalStateException("HmacSHA256 is unavailable", e);
         }
     }
 }

@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executors;
 
-/// Receives webhooks, verifies their signatures and keeps them. A message with a wrong signature is kept too, and
-/// answered with 401, as a real receiver would.
+/// Receives webhooks, verifies their signatures and stores them. A message with an invalid signature is also
+/// stored, but gets status 401, as from a real receiver.
 public final class WebhookSink implements AutoCloseable {
 
     private static final ObjectMapper JSON = JsonCodec.mapper();

@@ -1,4 +1,4 @@
-/// A mail server and a webhook receiver that keep what they get, to be read.
+/// A mail server and a webhook receiver that store what they receive for inspection.
 @NullMarked
 package io.pgbaton.fleet.sink;
 

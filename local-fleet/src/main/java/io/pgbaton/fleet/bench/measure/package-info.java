@@ -1,4 +1,4 @@
-/// Shared code of the `./bench` commands: fleet setup, rounds of faults (including cold starts) and result tables.
+/// The `./bench` commands, with their fleet setup, rounds of faults and result tables.
 @NullMarked
 package io.pgbaton.fleet.bench.measure;
 

@@ -139,7 +139,7 @@ final class AttackersAtOnce implements AutoCloseable {
             throw new FleetException("An attacker failed unexpectedly: " + e.getCause(), e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new FleetException("interrupted", e);
+            throw new FleetException("Interrupted", e);
         }
     }
 

@@ -1,4 +1,5 @@
-/// Scenarios of operator mistakes, which check that the cluster recovers and that events explain the problem.
+/// The scenarios of `./bench chaos`, grouped by the kind of fault, and the suites that run them: single faults,
+/// operator mistakes and correlated outages.
 @NullMarked
 package io.pgbaton.fleet.chaos.mistake;
 

@@ -13,23 +13,23 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "hang",
         description =
-                "Freezes something of a node, or a program, with SIGSTOP: connections stay open and nothing answers.",
-        footer = {"", "`./sandbox resume NODE` lets it go on."},
+                "Freezes a node's processes or a component with SIGSTOP. Connections stay open but get no response.",
+        footer = {"", "Use `./sandbox resume NODE` to resume it."},
         mixinStandardHelpOptions = true)
 public final class HangCommand implements Runnable {
 
     @Mixin
     private FleetChoice choice = new FleetChoice();
 
-    @Parameters(paramLabel = "WHO", description = "a node (orders/n1) or a program (failover, kafka-1, history, …)")
+    @Parameters(paramLabel = "TARGET", description = "a node (orders/n1) or a component (failover, kafka-1, history, …)")
     private String node = "";
 
     @Option(
             names = "--what",
             paramLabel = "WHAT",
             description =
-                    "postgres (every process of the server), postmaster (no new connections), receiver (of the log), agent,"
-                            + " guard or host (default: ${DEFAULT-VALUE})")
+                    "postgres (all server processes), postmaster (blocks new connections), receiver (WAL receiver),"
+                            + " agent, guard or host (default: ${DEFAULT-VALUE})")
     private FaultTarget what = FaultTarget.POSTGRES;
 
     @Override

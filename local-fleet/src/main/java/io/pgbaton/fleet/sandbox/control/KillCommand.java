@@ -12,13 +12,13 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "kill",
-        description = "Kills something of a node, or a program, with SIGKILL, as a crash would.",
+        description = "Simulates a crash by killing a node's processes or a component with SIGKILL.",
         footer = {
             "",
-            "--what postgres   the postmaster (default): its agent notices in milliseconds",
-            "--what agent      the agent alone: its guard starts it again, the server goes on",
-            "--what guard      the guard alone: agent and server go on, unguarded until `./sandbox start NODE`",
-            "--what host       guard, agent and server at the same instant: the lease must run out first",
+            "--what postgres   the postmaster (default); the agent detects this within milliseconds",
+            "--what agent      only the agent; the guard restarts it, and the server keeps running",
+            "--what guard      only the guard; the agent and server run unguarded until `./sandbox start NODE`",
+            "--what host       guard, agent and server at once; failover waits for the lease to expire",
             "",
             "A second failover within 10 minutes requires `pgbaton cluster acknowledge CLUSTER`."
         },
@@ -41,7 +41,7 @@ public final class KillCommand implements Runnable {
     @Mixin
     private FleetChoice choice = new FleetChoice();
 
-    @Parameters(paramLabel = "WHO", description = "a node (orders/n1) or a program (failover, kafka-1, history, …)")
+    @Parameters(paramLabel = "TARGET", description = "a node (orders/n1) or a component (failover, kafka-1, history, …)")
     private String node = "";
 
     @Option(

@@ -10,14 +10,14 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "resume",
-        description = "Lets a node or a program go on that `hang` froze.",
+        description = "Resumes a node or a component that `hang` froze.",
         mixinStandardHelpOptions = true)
 public final class ResumeCommand implements Runnable {
 
     @Mixin
     private FleetChoice choice = new FleetChoice();
 
-    @Parameters(paramLabel = "WHO", description = "a node (orders/n1) or a program (failover, kafka-1, history, …)")
+    @Parameters(paramLabel = "TARGET", description = "a node (orders/n1) or a component (failover, kafka-1, history, …)")
     private String node = "";
 
     @Override
@@ -27,6 +27,6 @@ public final class ResumeCommand implements Runnable {
                 .ifPresentOrElse(
                         FleetComponent::resume,
                         () -> fleet.host(fleet.plan().node(node)).resume());
-        ConsoleOutput.standard().say(node + " goes on");
+        ConsoleOutput.standard().say(node + " resumed");
     }
 }

@@ -13,20 +13,19 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "start",
-        description = "Starts guard and agent of a node again (they bring its server back), or a program.",
+        description = "Starts a component, or a node's guard and agent. The agent then starts the server.",
         mixinStandardHelpOptions = true)
 public final class StartCommand implements Runnable {
 
     @Mixin
     private FleetChoice choice = new FleetChoice();
 
-    @Parameters(paramLabel = "WHO", description = "a node (orders/n1) or a program (failover, kafka-1, history, …)")
+    @Parameters(paramLabel = "TARGET", description = "a node (orders/n1) or a component (failover, kafka-1, history, …)")
     private String node = "";
 
     @Option(
             names = "--by-hand",
-            description = "start the server with pg_ctl instead, as somebody would who knows nothing of agents:"
-                    + " it comes up read-only")
+            description = "start only the server, with pg_ctl and without its agent; it starts read-only")
     private boolean byHand;
 
     @Override
@@ -34,7 +33,7 @@ public final class StartCommand implements Runnable {
         Fleet fleet = choice.fleet();
         Optional<FleetComponent> part = FleetComponent.named(fleet, node);
         if (part.isPresent()) {
-            ConsoleOutput.standard().say(node + (part.get().start() ? " started" : " is running already"));
+            ConsoleOutput.standard().say(node + (part.get().start() ? " started" : " is already running"));
             return;
         }
         Host host = fleet.host(fleet.plan().node(node));
@@ -43,7 +42,7 @@ public final class StartCommand implements Runnable {
             host.startServerByHand();
             terminal.say("server of " + host.node().label() + " started with pg_ctl");
         } else if (host.guardRuns()) {
-            terminal.say("the agent of " + host.node().label() + " is running already");
+            terminal.say("agent of " + host.node().label() + " is already running");
         } else {
             host.start();
             terminal.say("agent of " + host.node().label() + " started");

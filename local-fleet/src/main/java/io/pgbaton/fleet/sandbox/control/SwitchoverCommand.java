@@ -20,7 +20,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "switchover",
-        description = "Hands the primary role over, planned: the primary stops cleanly, a standby takes over.",
+        description = "Performs a planned switchover: the primary shuts down cleanly and a standby is promoted.",
         mixinStandardHelpOptions = true)
 public final class SwitchoverCommand implements Callable<Integer> {
 
@@ -51,8 +51,8 @@ public final class SwitchoverCommand implements Callable<Integer> {
         boolean ended = Deadline.in(PATIENCE)
                 .await(() -> show(failover.status(request), terminal) != RequestStatus.State.RUNNING);
         if (!ended) {
-            throw new FleetException("the switchover of " + cluster + " is not over after " + PATIENCE.toSeconds()
-                    + " s: ./sandbox logs failover");
+            throw new FleetException("The switchover of " + cluster + " did not complete within " + PATIENCE.toSeconds()
+                    + " s. See ./sandbox logs failover.");
         }
         RequestStatus.State state = failover.status(request).state();
         terminal.say(state.name().toLowerCase(java.util.Locale.ROOT));

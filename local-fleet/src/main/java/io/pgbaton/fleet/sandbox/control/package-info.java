@@ -1,4 +1,4 @@
-/// The commands of `./sandbox` that break one part of a fleet that is up, mend it, or hand its role over.
+/// The `./sandbox` commands that inject faults, restart components and switch over.
 @NullMarked
 package io.pgbaton.fleet.sandbox.control;
 
