@@ -24,7 +24,7 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The server through `pg_ctl`, SQL and `pg_rewind`.
+/// Controls the local server through `pg_ctl`, SQL and `pg_rewind`.
 public final class LocalPostgres implements Postgres {
 
     private static final Logger LOG = LoggerFactory.getLogger(LocalPostgres.class);
@@ -56,7 +56,7 @@ public final class LocalPostgres implements Postgres {
         this.own = new LocalSessions(config.node().conninfo(), processes, sessions);
     }
 
-    /// PostgreSQL's programs as `config` wants them called.
+    /// Returns the PostgreSQL programs as configured in `config`.
     public static PostgresPrograms programs(AgentConfig config) {
         Map<String, String> environment = config.server()
                 .replication()
@@ -70,11 +70,11 @@ public final class LocalPostgres implements Postgres {
     @Override
     public Outcome start(Duration patience) {
         if (processes.postmaster().isPresent()) {
-            return Outcome.done("it runs already");
+            return Outcome.done("already running");
         }
-        // orphans of a killed postmaster keep its shared memory: a start fails until they are gone
+        // Orphans of a killed postmaster hold its shared memory, which prevents a start.
         if (!processes.kill(KILL_PATIENCE)) {
-            return Outcome.failed("processes of an earlier server cannot be killed");
+            return Outcome.failed("failed to kill the processes of the previous server");
         }
         if (!processes.awaitReaped(REAP_PATIENCE)) {
             return Outcome.failed("the killed postmaster is a zombie: its parent process does not reap it");
@@ -82,7 +82,7 @@ public final class LocalPostgres implements Postgres {
         try {
             directory.keepStandbySignal();
         } catch (IOException e) {
-            return Outcome.failed("the data directory cannot be written: " + e.getMessage());
+            return Outcome.failed("cannot write to the data directory: " + e.getMessage());
         }
         Outcome first = startWith(raised, patience);
         if (first.done()) {
@@ -92,7 +92,7 @@ public final class LocalPostgres implements Postgres {
         if (raised.isEmpty()) {
             return first;
         }
-        LOG.warn("the server starts with {}: a standby needs at least what its primary had", raised);
+        LOG.warn("Starting PostgreSQL with {}, because these settings must be at least as high as on the primary", raised);
         return startWith(raised, patience);
     }
 
@@ -126,7 +126,7 @@ public final class LocalPostgres implements Postgres {
             command.addAll(List.of("-o", options));
         }
         PostgresPrograms.Ended ended = starter.run(command, patience.plusSeconds(2));
-        // long recovery: it has not come up in time, and is on its way
+        // A long recovery makes pg_ctl time out although the server is starting.
         return processes.postmaster().isPresent()
                 ? Outcome.done("started")
                 : Outcome.failed("pg_ctl start: "
@@ -134,14 +134,14 @@ public final class LocalPostgres implements Postgres {
                         + " (see " + log.place(directory.path()) + ")");
     }
 
-    /// `pg_ctl stop -w` looks ten times a second, and clients wait for this.
+    /// Avoids `pg_ctl stop -w`, which polls only ten times per second while clients wait.
     @Override
     public Outcome stopCleanly(Duration patience) {
         boolean stopped = endsItself(patience);
         Outcome gone = kill(KILL_PATIENCE);
         return stopped || !gone.done()
                 ? gone
-                : Outcome.failed("the server did not stop within " + patience.toSeconds() + " s; killed");
+                : Outcome.failed("PostgreSQL did not stop within " + patience.toSeconds() + " s and was killed");
     }
 
     @Override
@@ -149,7 +149,8 @@ public final class LocalPostgres implements Postgres {
         boolean _ = endsItself(patience);
     }
 
-    /// A fast shutdown: sessions end, what they committed is written and sent to the standbys.
+    /// Requests a fast shutdown, which terminates sessions and sends all committed WAL to the standbys. Returns
+    /// whether the server stopped in time.
     private boolean endsItself(Duration patience) {
         long started = System.nanoTime();
         Optional<DataDirectory.Postmaster> running = processes.postmaster();
@@ -161,8 +162,8 @@ public final class LocalPostgres implements Postgres {
     @Override
     public Outcome kill(Duration patience) {
         return processes.kill(patience)
-                ? Outcome.done("no process of the data directory is left")
-                : Outcome.failed("processes of the data directory outlive being killed");
+                ? Outcome.done("all PostgreSQL processes have exited")
+                : Outcome.failed("some PostgreSQL processes are still running after SIGKILL");
     }
 
     @Override
@@ -199,7 +200,8 @@ public final class LocalPostgres implements Postgres {
     public void checkpoint(Duration deadline) throws SQLException {
         try (Connection connection = connect(deadline.plusSeconds(2));
                 Statement statement = connection.createStatement()) {
-            // the server ends the wait: a session that was left alone would wait for the checkpoint for ever
+            // Let the server cancel the statement. An abandoned session would wait for the checkpoint
+            // indefinitely.
             statement.execute("SET statement_timeout = " + deadline.toMillis());
             statement.execute("CHECKPOINT");
         }
@@ -253,8 +255,8 @@ public final class LocalPostgres implements Postgres {
         return ended.well() ? Outcome.done(ended.lastLine()) : Outcome.failed("pg_rewind: " + ended.lastLine());
     }
 
-    /// It could not connect, and so has touched nothing: a source that is full or restarts is no reason for a new base
-    /// backup. Since 14 and before it.
+    /// Whether pg_rewind failed to connect and so changed nothing. A source that is full or restarting does not
+    /// justify a new base backup. The two messages are those of PostgreSQL 14 and later, and of older versions.
     private static boolean isSourceAway(PostgresPrograms.Ended rewind) {
         return !rewind.well()
                 && (rewind.output().contains("error: connection to server")

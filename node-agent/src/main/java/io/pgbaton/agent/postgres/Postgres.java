@@ -9,58 +9,59 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 
-/// The PostgreSQL server beside this agent. Every call may be repeated: asking for what already holds is a success.
-/// No call makes the server writable but [#promote].
+/// The local PostgreSQL server. All operations are idempotent. Only [#promote] makes the server writable.
 public interface Postgres {
 
-    /// Starts it as a standby and waits until its postmaster is up.
+    /// Starts the server as a standby and waits until its postmaster is running.
     Outcome start(Duration patience);
 
-    /// Shuts down with a checkpoint; standbys receive all of it. Ended at once when that takes too long.
+    /// Shuts down with a checkpoint that standbys receive in full. Kills the server if that takes too long.
     Outcome stopCleanly(Duration patience);
 
-    /// Turns clients away and shuts down as far as it gets within `patience`, which may be shorter than a second;
-    /// what is left is for [#kill].
+    /// Requests a fast shutdown and waits up to `timeout`, which may be less than a second. Call [#kill]
+    /// afterwards.
     void stopFast(Duration patience);
 
-    /// No process of the data directory is left afterwards.
+    /// Kills every process of the data directory.
     Outcome kill(Duration patience);
 
-    /// A connection to the server itself, every answer within `deadline`: over whatever way lets the agent in.
+    /// Connects to the server over any route that works. `timeout` applies to each operation.
     Connection connect(Duration deadline) throws SQLException;
 
-    /// The same over `conninfo` alone, by which all others come; to read, with `default_transaction_read_only` as it is
-    /// for them.
+    /// Connects through `conninfo` only, as other nodes do, and leaves `default_transaction_read_only` as they see
+    /// it.
     Connection connectAsOthers(Duration deadline) throws SQLException;
 
-    /// Whether the postmaster answers at all; asked before a server is said to hang.
+    /// Tests whether the postmaster responds at all. Called before a server is declared hung.
     Ping.Answer ping(Duration patience);
 
-    /// Which of `running`, settings of this standby, are below its primary's, in words; empty when none is.
-    /// PostgreSQL replays nothing more then.
+    /// Describes the settings in `running` that are lower on this standby than on its primary, if any. PostgreSQL
+    /// pauses replay in that case.
     Optional<String> tooLow(Map<String, Integer> running);
 
-    /// The next start gives it as much of them as its primary had.
+    /// Raises those settings to the primary's values at the next start.
     void raiseSettings();
 
-    /// Asks for the end of recovery over a connection opened before (rule L6).
+    /// Calls `pg_promote` on a connection that is already open (rule L6).
     void promote(Connection open) throws SQLException;
 
-    /// Has the server read its configuration again, by a signal: it may be that file which keeps the agent out.
+    /// Reloads the configuration with a signal, because the current configuration may be rejecting the agent's
+    /// connections.
     Outcome reload();
 
-    /// A checkpoint now, a restartpoint on a standby; `deadline` bounds it.
+    /// Runs a checkpoint, or a restartpoint on a standby.
     void checkpoint(Duration deadline) throws SQLException;
 
-    /// Changes settings: `ALTER SYSTEM` and a reload while it is up, as text while it is down.
+    /// Changes settings with `ALTER SYSTEM` and a reload, or by editing `postgresql.auto.conf` if the server is
+    /// down.
     void configure(Map<String, String> settings) throws SQLException, IOException;
 
-    /// Takes a setting back that [#configure] made: `ALTER SYSTEM RESET` and a reload while it is up.
+    /// Reverts a setting made by [#configure].
     void forget(String setting) throws SQLException, IOException;
 
     Outcome rewind(Conninfo source, Duration patience);
 
-    /// Whether it worked; `words` is one line for a person.
+    /// Whether an operation succeeded, with a one-line message for operators.
     record Outcome(boolean done, String words) {
         public static Outcome done(String words) {
             return new Outcome(true, words);

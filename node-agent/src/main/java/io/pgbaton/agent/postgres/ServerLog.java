@@ -14,8 +14,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// Where a server writes why it does not start: the file that `pg_ctl` is `given`, unless its own options
-/// name another, or the server hands its log on to its collector.
+/// Finds startup errors in the server log. That is the file passed to `pg_ctl`, unless the configured options name
+/// another file or the logging collector is enabled.
 record ServerLog(Path given, List<String> ctlOptions) {
 
     private static final String HANDED_ON = "Future log output will appear in directory \"";
@@ -24,18 +24,18 @@ record ServerLog(Path given, List<String> ctlOptions) {
     private static final Pattern RECOVERY_ENDED = Pattern.compile("startup process \\(PID ([0-9]+)\\)");
     private static final Pattern LAST_WORDS = Pattern.compile("(?:FATAL|PANIC): +(.*)");
 
-    /// What a server that does not start says to clients meanwhile.
+    /// The prefix of errors sent to clients while the server is not accepting connections.
     private static final String TO_CLIENTS = "the database system is";
 
-    /// For a person: a file, or the collector's directory.
+    /// Describes where the server log is, for messages.
     String place(Path dataDirectory) {
         return collector(dataDirectory)
-                .map(directory -> directory + ", its newest file")
+                .map(directory -> "the newest file in " + directory)
                 .orElseGet(() -> named().toString());
     }
 
-    /// Why the server ended that was started last, in its own words: those of its recovery when that ended it, else
-    /// the last ones. Empty when it has said nothing, or not in English.
+    /// Returns the fatal error of the most recent start: that of the startup process if it failed, otherwise the
+    /// last one. Empty if there is none or the server log is not in English.
     Optional<String> lastWords(Path dataDirectory) {
         String said = tail(collector(dataDirectory).flatMap(ServerLog::newest).orElseGet(this::named));
         Matcher beginning = BEGINNING.matcher(said);
@@ -55,7 +55,7 @@ record ServerLog(Path given, List<String> ctlOptions) {
                 .map(words -> words.group(1).strip());
     }
 
-    /// Where the server's own collector writes, when it has one.
+    /// Returns the logging collector's directory, if the collector is enabled.
     private Optional<Path> collector(Path dataDirectory) {
         String said = tail(named());
         int at = said.lastIndexOf(HANDED_ON);
@@ -89,7 +89,7 @@ record ServerLog(Path given, List<String> ctlOptions) {
         return file;
     }
 
-    /// Not the whole file: a busy server's log is larger than this agent's memory.
+    /// Reads only the end of the file, which can be larger than the agent's heap.
     private static String tail(Path file) {
         try (FileChannel log = FileChannel.open(file)) {
             log.position(Math.max(0, log.size() - TAIL));

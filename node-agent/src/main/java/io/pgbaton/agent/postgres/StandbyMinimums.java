@@ -10,15 +10,14 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/// Of these settings a standby needs at least what the log it replays was written with. PostgreSQL does not start
-/// one that has less, and replays nothing more on one whose primary has got more; a start that failed is tried once
-/// more with the values in the control file. `serverOptions` is what the server gets on its command line, such as the
-/// place of its configuration.
+/// The settings that must be at least as high on a standby as on the server that wrote the WAL. Otherwise
+/// PostgreSQL refuses to start or pauses replay. A failed start is retried once with the values from the control
+/// file. `serverOptions` are the server's command-line options, such as the location of its configuration.
 record StandbyMinimums(PostgresPrograms programs, Path directory, List<String> serverOptions) {
 
     private static final Duration PATIENCE = Duration.ofSeconds(10);
 
-    /// The control file's word for each setting.
+    /// The label of each setting in the output of `pg_controldata`.
     private static final Map<String, String> IN_CONTROL_FILE = Map.of(
             "max_connections", "max_connections setting",
             "max_worker_processes", "max_worker_processes setting",
@@ -26,7 +25,7 @@ record StandbyMinimums(PostgresPrograms programs, Path directory, List<String> s
             "max_prepared_transactions", "max_prepared_xacts setting",
             "max_locks_per_transaction", "max_locks_per_xact setting");
 
-    /// Options for the server's command line, empty when nothing is too low.
+    /// Returns command-line options that raise the settings, or an empty string if none is too low.
     String options() {
         return needed().entrySet().stream()
                 .filter(entry -> configured(entry.getKey()) < entry.getValue())
@@ -34,11 +33,11 @@ record StandbyMinimums(PostgresPrograms programs, Path directory, List<String> s
                 .collect(Collectors.joining(" "));
     }
 
-    /// What of `running` is too low, in words.
+    /// Describes the settings in `running` that are too low.
     Optional<String> above(Map<String, Integer> running) {
         String words = needed().entrySet().stream()
                 .filter(entry -> running.getOrDefault(entry.getKey(), Integer.MAX_VALUE) < entry.getValue())
-                .map(entry -> entry.getKey() + " is " + running.get(entry.getKey()) + " here, and " + entry.getValue()
+                .map(entry -> entry.getKey() + " is " + running.get(entry.getKey()) + " on this standby but " + entry.getValue()
                         + " on its primary")
                 .collect(Collectors.joining("; "));
         return words.isEmpty() ? Optional.empty() : Optional.of(words);
@@ -66,7 +65,7 @@ record StandbyMinimums(PostgresPrograms programs, Path directory, List<String> s
         try {
             return Integer.parseInt(ended.lastLine());
         } catch (NumberFormatException e) {
-            return Integer.MAX_VALUE; // unreadable: leave it alone
+            return Integer.MAX_VALUE; // Leave a setting unchanged if it cannot be read.
         }
     }
 }

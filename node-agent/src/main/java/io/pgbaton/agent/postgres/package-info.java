@@ -1,4 +1,4 @@
-/// Starts, stops, promotes and configures the PostgreSQL server beside this agent.
+/// Starts, stops, promotes and configures the local PostgreSQL server.
 @NullMarked
 package io.pgbaton.agent.postgres;
 

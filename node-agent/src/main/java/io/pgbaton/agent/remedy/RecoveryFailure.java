@@ -2,9 +2,9 @@ package io.pgbaton.agent.remedy;
 
 import java.util.List;
 
-/// Which last words of a server that did not start say that its data directory cannot be recovered, whatever is
-/// configured: the messages of `xlog.c` and `xlogrecovery.c` about the log and the control file themselves. What a
-/// person can mend (a setting, a full disk, a tablespace that is not mounted) is not among them.
+/// Recognizes startup errors that mean the data directory cannot be recovered with any configuration. These are the
+/// messages about the WAL and the control file in `xlog.c` and `xlogrecovery.c`. Errors that an operator can fix,
+/// such as a setting, a full disk or an unmounted tablespace, are not included.
 public final class RecoveryFailure {
 
     private static final List<String> FINAL = List.of(
@@ -26,7 +26,7 @@ public final class RecoveryFailure {
 
     private RecoveryFailure() {}
 
-    /// `words` in English, as PostgreSQL writes them unless `lc_messages` says otherwise.
+    /// Matches English messages only, so it depends on `lc_messages`.
     public static boolean isFinal(String words) {
         return FINAL.stream().anyMatch(words::contains);
     }

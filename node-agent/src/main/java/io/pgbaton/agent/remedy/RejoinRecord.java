@@ -56,7 +56,7 @@ public record RejoinRecord(
 
         public Discard {
             facts = Map.copyOf(facts);
-            // rejects a damaged file when it is read, not when the event is built
+            // Reject a damaged file when it is read, not when the event is built.
             Stream.of(BYTES, TRANSACTIONS)
                     .filter(facts::containsKey)
                     .map(facts::get)
@@ -70,9 +70,9 @@ public record RejoinRecord(
             if (equals(NOTHING)) {
                 return "its WAL had not diverged";
             }
-            return facts.get(BYTES) + " bytes of timeline " + facts.get("diverged_timeline") + " from "
-                    + facts.get("diverged_at") + " on were discarded, with "
-                    + facts.getOrDefault(TRANSACTIONS, "an unknown number of") + " committed transactions"
+            return "discarded " + facts.get(BYTES) + " bytes of timeline " + facts.get("diverged_timeline") + " from "
+             + facts.get("diverged_at") + ", containing "
+             + facts.getOrDefault(TRANSACTIONS, "an unknown number of") + " committed transactions"
                     + (facts.containsKey("discarded_kept_in")
                             ? "; the WAL is kept in " + facts.get("discarded_kept_in")
                             : "");
@@ -115,7 +115,7 @@ public record RejoinRecord(
         return switch (rebuild.method()) {
             case NONE -> "no rewind was needed";
             case REWIND -> "rewound: " + discarded;
-            case CLONE -> "cloned anew: " + rebuild.why() + "; " + discarded;
+            case CLONE -> "cloned again: " + rebuild.why() + "; " + discarded;
             case UNKNOWN -> "possibly rewound or cloned (the record of the rejoin is unreadable): " + discarded;
         };
     }

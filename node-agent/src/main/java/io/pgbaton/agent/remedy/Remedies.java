@@ -1,20 +1,20 @@
 package io.pgbaton.agent.remedy;
 
-/// Which remedy comes next: follow, rewind, clone. One that has not helped is not repeated, but for the last of
-/// them, and that ever more rarely.
+/// Chooses the next repair for a standby: follow, rewind or clone. A repair that did not help is not repeated,
+/// except for cloning, which backs off.
 public final class Remedies {
 
-    /// How long after a base backup that did not help the next one may begin; the last holds for all later ones.
+    /// The delays between unsuccessful base backups. The last value applies to all later attempts.
     private static final long[] PAUSES_MILLIS = {0, 10_000, 60_000, 600_000, 3_600_000};
 
-    /// So long may an archive be slow or away before what it was to bring counts as lost: a restore of terabytes is
-    /// not thrown away for it.
+    /// How long to wait for a slow or unavailable archive before the WAL is considered lost. It is long, so that a
+    /// restore of terabytes is not discarded lightly.
     private static final long ARCHIVE_MILLIS = 3_600_000;
 
     private Remedies() {}
 
-    /// What may be done, where, and how long ago the last base backup ended, well or not; `Long.MAX_VALUE` for
-    /// never under the term in force.
+    /// The constraints on a repair. `millisSinceClone` is the time since the last base backup ended, successfully
+    /// or not, or `Long.MAX_VALUE` if there was none in the current term.
     public record Means(boolean cloneAllowed, String directory, long millisSinceClone) {}
 
     public static Remedy next(StandbyDiagnosis finding, TriedRemedies tried, Means means) {
@@ -30,43 +30,43 @@ public final class Remedies {
 
     private static Remedy ofArchive(StandbyDiagnosis.InArchive late, TriedRemedies tried, Means means) {
         long left = ARCHIVE_MILLIS - late.waitedMillis();
-        String why = late.lost().why() + ", and restore_command has not brought it for " + late.waitedMillis() / 1_000
+        String why = late.lost().why() + ", and restore_command has not fetched it for " + late.waitedMillis() / 1_000
                 + " s";
         return left > 0
                 ? new Remedy.Wait(
                         left,
-                        why + ": see that the archive answers and has it (without a restore_command, and after "
-                                + ARCHIVE_MILLIS / 60_000 + " minutes, it counts as lost)")
+                        why + "; check that the archive is available and contains it (the WAL is considered lost after "
+                         + ARCHIVE_MILLIS / 60_000 + " minutes, or if restore_command is removed)")
                 : clone(why, tried, means);
     }
 
     private static Remedy ofDiverged(StandbyDiagnosis.Diverged found, TriedRemedies tried, Means means) {
         if (!found.isSeen()) {
             return clone(
-                    "the server here ended before its first checkpoint on timeline "
-                            + found.divergence().timeline() + ": pg_rewind would take it for one on timeline "
+                    "this server stopped before its first checkpoint on timeline "
+                            + found.divergence().timeline() + ", so pg_rewind would assume that it is on timeline "
                             + found.seen(),
                     tried,
                     means);
         }
         return found.cause().equals(tried.rewound())
-                ? clone("it was rewound and has " + found.cause() + " still", tried, means)
+                ? clone("after a rewind, this server has still " + found.cause(), tried, means)
                 : new Remedy.Rewind();
     }
 
     private static Remedy clone(String why, TriedRemedies tried, Means means) {
         if (!means.cloneAllowed()) {
             return new Remedy.AskPerson(
-                    why + "; rejoin_by_clone is off: empty " + means.directory() + " and run `pgbaton standby clone`");
+                    why + "; rejoin_by_clone is off, so empty " + means.directory() + " and run `pgbaton standby clone`");
         }
         long left = pauseMillis(tried, means.millisSinceClone());
         return left > 0
-                ? new Remedy.Wait(left, why + "; " + tried.clones() + " base backups have not brought it back")
+                ? new Remedy.Wait(left, why + "; " + tried.clones() + " base backups have failed to repair this standby")
                 : new Remedy.CloneAnew(why);
     }
 
-    /// How long the next base backup has to wait, `sinceLast` milliseconds after the last one ended; zero when it is
-    /// due.
+    /// Returns the remaining delay before the next base backup, `sinceLast` milliseconds after the previous one
+    /// ended.
     public static long pauseMillis(TriedRemedies tried, long sinceLast) {
         long pause = PAUSES_MILLIS[Math.min(tried.clones(), PAUSES_MILLIS.length - 1)];
         return sinceLast == Long.MAX_VALUE ? 0 : Math.max(0, pause - sinceLast);

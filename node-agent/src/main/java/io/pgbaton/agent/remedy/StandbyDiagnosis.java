@@ -4,13 +4,13 @@ import io.pgbaton.agent.moves.TimelineHistory;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.Timeline;
 
-/// What a look at both servers has shown.
+/// The result of comparing a standby with its upstream.
 public sealed interface StandbyDiagnosis {
 
-    /// The same for the same fact, found again: by it is known what was tried against it.
+    /// Returns a stable key for the problem, which identifies the repairs already attempted for it.
     String cause();
 
-    /// The own log is a part of the other's history, and nothing speaks against following.
+    /// The local WAL is part of the upstream's history, so the standby can follow.
     record Fits() implements StandbyDiagnosis {
         @Override
         public String cause() {
@@ -18,9 +18,9 @@ public sealed interface StandbyDiagnosis {
         }
     }
 
-    /// The own log has what the other's history has not. `seen` is the timeline that `pg_rewind` would take the
-    /// own server for being on: it reads the control file, which shows a promotion only after the first
-    /// checkpoint of it (before PostgreSQL 16).
+    /// The local WAL has records that the upstream's history lacks. `controlFileTimeline` is the timeline that
+    /// `pg_rewind` would assume. Before PostgreSQL 16, the control file shows a promotion only after the next
+    /// checkpoint.
     record Diverged(TimelineHistory.Divergence divergence, Timeline seen) implements StandbyDiagnosis {
         @Override
         public String cause() {
@@ -33,11 +33,11 @@ public sealed interface StandbyDiagnosis {
         }
     }
 
-    /// Following or rewinding cannot mend this: the log that is needed is gone at the upstream, a timeline's
-    /// number is taken, a server does not start. `cause` names it, `why` is a clause for a person.
+    /// Neither following nor rewinding can help: the upstream has removed the WAL, a timeline ID conflicts, or the
+    /// server does not start. `reason` is a clause for a message to operators.
     record Lost(String cause, String why) implements StandbyDiagnosis {}
 
-    /// The upstream has no longer the log that comes next, and the primary has it. `why` is a clause for a person.
+    /// The upstream has removed the next WAL, but the primary still has it.
     record AtPrimary(NodeId primary, String why) implements StandbyDiagnosis {
         @Override
         public String cause() {
@@ -45,8 +45,8 @@ public sealed interface StandbyDiagnosis {
         }
     }
 
-    /// Nobody has the log that comes next but, perhaps, the archive that this server's `restore_command` reads: it
-    /// has not brought it for `waitedMillis`, and cannot be told from one that is slow or away.
+    /// Only the archive read by `restore_command` may still have the next WAL. It has not delivered for
+    /// `waitedMillis`, but it may just be slow or unavailable.
     record InArchive(Lost lost, long waitedMillis) implements StandbyDiagnosis {
         @Override
         public String cause() {
@@ -54,7 +54,7 @@ public sealed interface StandbyDiagnosis {
         }
     }
 
-    /// What would show more is not over yet.
+    /// The diagnosis must wait for an operation that is still running.
     record Unsettled(String why) implements StandbyDiagnosis {
         @Override
         public String cause() {

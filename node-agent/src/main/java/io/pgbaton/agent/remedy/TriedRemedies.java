@@ -1,7 +1,7 @@
 package io.pgbaton.agent.remedy;
 
-/// What was tried since this node streamed last: the cause that it was rewound for, empty for none, and how
-/// many base backups were taken: also those that broke off, since each has read the other server.
+/// The repairs attempted since this node last streamed. `rewound` is the cause of the last rewind, or empty.
+/// `clones` includes failed base backups, because they also put load on the source.
 public record TriedRemedies(String rewound, int clones) {
 
     public static final TriedRemedies NOTHING = new TriedRemedies("", 0);
@@ -10,7 +10,7 @@ public record TriedRemedies(String rewound, int clones) {
         return equals(NOTHING);
     }
 
-    /// It was rewound, and has not streamed since.
+    /// Whether the node was rewound and has not streamed since.
     public boolean isRewound() {
         return !rewound.isEmpty();
     }
@@ -19,12 +19,12 @@ public record TriedRemedies(String rewound, int clones) {
         return new TriedRemedies(finding.cause(), clones);
     }
 
-    /// What a rewind has left is overwritten by it.
+    /// Counts a completed clone, which overwrites the result of a rewind.
     public TriedRemedies anotherClone() {
         return new TriedRemedies("", clones + 1);
     }
 
-    /// Nothing was replaced.
+    /// Counts a clone that failed before replacing anything.
     public TriedRemedies brokenClone() {
         return new TriedRemedies(rewound, clones + 1);
     }

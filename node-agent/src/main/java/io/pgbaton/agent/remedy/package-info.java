@@ -1,5 +1,4 @@
-/// What is wrong with a node that does not stream, what has been tried against it, and what is tried next (rule
-/// R2). Values only.
+/// Diagnoses a standby that does not stream and chooses the next repair (rule R2). Pure: no I/O.
 @NullMarked
 package io.pgbaton.agent.remedy;
 

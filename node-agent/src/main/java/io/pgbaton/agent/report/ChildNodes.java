@@ -14,11 +14,11 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// Notices standbys that attach to a primary or detach from it. Whoever else has a WAL sender (a backup,
-/// `pg_receivewal`, a subscriber) comes and goes as it likes: it is nobody's child node.
+/// Detects standbys that connect to or disconnect from a primary. Other replication clients, such as backups,
+/// `pg_receivewal` and subscribers, are ignored.
 public final class ChildNodes {
 
-    /// What a base backup's connections call themselves.
+    /// The `application_name` of a base backup's connections.
     public static final String BACKUP = "pgbaton-backup";
 
     private static final String STREAMS = ":streaming";
@@ -29,15 +29,15 @@ public final class ChildNodes {
 
     record Change(EventKind kind, Events.Said said) {}
 
-    /// The nodes of the cluster by their names.
+    /// Returns the cluster's nodes by name.
     public static Map<String, NodeId> members(ClusterView view) {
         Map<String, NodeId> members = new HashMap<>();
         view.members().forEach(member -> members.put(member.profile().name(), member.node()));
         return members;
     }
 
-    /// What changed since the last look. A server that just became primary has no past: those attached are no news.
-    /// `members` are the names of the cluster's nodes, by which their receivers log in.
+    /// Returns the changes since the last observation. The first observation of a new primary yields none.
+    /// `members` is keyed by node name, which WAL receivers use as their `application_name`.
     List<Change> compare(Observation seen, Map<String, NodeId> members) {
         if (!seen.runsAs(Role.PRIMARY) || seen.status() == null) {
             primary = false;
@@ -58,24 +58,24 @@ public final class ChildNodes {
         return changes;
     }
 
-    /// One that was taken out of the cluster is not missed.
+    /// A node that was removed from the cluster is not reported as disconnected.
     private List<Change> changes(Set<String> now, Map<String, NodeId> members) {
         List<Change> changes = new ArrayList<>();
         new TreeMap<>(members).forEach((child, node) -> {
             Map<String, String> data = Map.of("standby_node", node.toString());
             if (attached.contains(child) && !now.contains(child)) {
-                changes.add(change(EventKind.CHILD_NODE_DISCONNECT, child + " detached", data));
+                changes.add(change(EventKind.CHILD_NODE_DISCONNECT, child + " disconnected", data));
             } else if (now.contains(child) && !attached.contains(child)) {
                 changes.add(
                         everSeen.contains(child)
-                                ? change(EventKind.CHILD_NODE_RECONNECT, child + " attached again", data)
-                                : change(EventKind.CHILD_NODE_NEW_CONNECT, child + " attached", data));
+                                ? change(EventKind.CHILD_NODE_RECONNECT, child + " reconnected", data)
+                                : change(EventKind.CHILD_NODE_NEW_CONNECT, child + " connected", data));
             }
         });
         return changes;
     }
 
     private static Change change(EventKind kind, String what, Map<String, String> data) {
-        return new Change(kind, Events.Said.well("standby " + what, data));
+        return new Change(kind, Events.Said.well("Standby " + what, data));
     }
 }

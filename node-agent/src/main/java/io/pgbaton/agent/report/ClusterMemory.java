@@ -43,7 +43,7 @@ public final class ClusterMemory implements Runnable {
 
     private void store() {
         try {
-            // before the end of the log, the view that was read may be older than the stored one
+            // Until the reader has caught up, its view may be older than the stored one.
             if (decisions.isCaughtUp()) {
                 leases.facts().storeView(decisions);
             }
@@ -62,7 +62,7 @@ public final class ClusterMemory implements Runnable {
         if (!decisions.isCaughtUp()) {
             return;
         }
-        // in this order: the lease must hold after the log was found to be lost
+        // The order matters: the lease must be valid after the decision log was found to be lost.
         DecisionLog log = decisions.log();
         long now = leases.now();
         Optional<ViewOffer> offer = log.offer(

@@ -5,9 +5,9 @@ import io.pgbaton.agent.state.DecisionLogState;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 
-/// Whether this agent speaks for its node, or another one is in force for it (rule D2): what this one sees is then
-/// of another server, and no news of the node's. Until the decision log is read nobody knows; without a bus that is
-/// not waited for long, since events are kept until there is one.
+/// Whether this agent may emit events for its node. It may not if another agent is registered for the node (rule
+/// D2), because it then observes a different server. That is unknown until the decision log has been read. If Kafka
+/// is unavailable, the wait is short, because events are queued anyway.
 public final class EventPermission implements BooleanSupplier {
 
     private static final Duration PATIENCE = Duration.ofSeconds(5);
@@ -16,7 +16,7 @@ public final class EventPermission implements BooleanSupplier {
     private final String boot;
     private final long since = System.nanoTime();
 
-    /// `boot` is what this agent's reports say.
+    /// `boot` is the ID in this agent's reports.
     public EventPermission(DecisionLogState book, String boot) {
         this.book = book;
         this.boot = boot;

@@ -4,26 +4,27 @@ import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.Severity;
 import java.util.Map;
 
-/// Where facts about this node are told. None is lost while the bus is away for a while.
+/// Publishes events about this node. Events are queued during a Kafka outage.
 public interface Events {
 
     void announce(EventKind kind, Said said);
 
-    /// A fact that may be told by several, or again after a restart: `occurrence` names it, and it is one event however
-    /// often it is announced.
+    /// Emits an event that may be emitted more than once, for example after a restart. The same `occurrence` always
+    /// yields the same event ID.
     void announce(EventKind kind, String occurrence, Said said);
 
-    /// Runs `action`, possibly on another thread, once Kafka has acknowledged all events announced so far.
+    /// Runs `action`, possibly on another thread, once Kafka has acknowledged all events emitted so far.
     default void afterDelivery(Runnable action) {
         action.run();
     }
 
-    /// A term is given up once, by the agent or by its guard; a cluster that is made anew begins with the same terms.
+    /// Returns the occurrence key of a fence, which the agent or its guard performs once per term. It includes the
+    /// boot, because a recreated cluster reuses terms.
     static String fenced(String term, String boot) {
         return "fenced " + term + " in boot " + boot;
     }
 
-    /// What is said of it: a sentence for a person, the same facts for programs.
+    /// The content of an event: a sentence for operators and the same facts as structured data.
     record Said(boolean successful, String details, Map<String, String> data) {
 
         public static Said well(String details, Map<String, String> data) {

@@ -13,13 +13,13 @@ import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Turns what the guard noted while nobody could tell it into events. The guard has no bus: it appends a line to
-/// `facts` in the state directory. The lines are put aside here, told, and deleted when Kafka has them; an agent that
-/// dies before that tells them again under the same ids, so that they stay one event each.
+/// Publishes the guard's actions as events. The guard has no Kafka client, so it appends lines to `facts` in the
+/// state directory. This class renames that file, emits its lines, and deletes it once Kafka has acknowledged them.
+/// After a crash, the lines are emitted again with the same event IDs.
 public final class GuardFacts {
 
     private static final Logger LOG = LoggerFactory.getLogger(GuardFacts.class);
-    /// When (boot and milliseconds), which term, or 0, and a sentence.
+    /// The time (boot ID and milliseconds), the term or 0, and a message.
     private static final Pattern LINE = Pattern.compile("(\\S+) (\\d{1,18}) (.+)");
 
     private final Path facts;
@@ -27,23 +27,23 @@ public final class GuardFacts {
     private final BooleanSupplier allSent;
     private boolean told;
 
-    /// What the guard did: `when` tells it from every other one, `term` is what it gave up, 0 when that was none.
+    /// An action of the guard. `when` is unique. `term` is the fenced term, or 0 if none.
     public record Fact(String when, long term, String sentence) {
 
-        /// Of the host.
+        /// Returns the host's boot ID.
         public String boot() {
             return when.substring(0, Math.max(0, when.indexOf(':')));
         }
     }
 
-    /// `allSent`: no event waits for Kafka.
+    /// `allSent` returns true when no event is waiting for Kafka.
     public GuardFacts(Path stateDirectory, BooleanSupplier allSent) {
         this.facts = stateDirectory.resolve("facts");
         this.telling = stateDirectory.resolve("facts.telling");
         this.allSent = allSent;
     }
 
-    /// At most two files are looked for, so it may be called at every look.
+    /// Publishes new entries. This is cheap enough to call on every observation.
     public void tell(Consumer<Fact> teller) {
         try {
             if (told && allSent.getAsBoolean()) {
@@ -55,7 +55,7 @@ public final class GuardFacts {
                 told = true;
             }
         } catch (IOException e) {
-            LOG.debug("what the guard noted cannot be told yet: {}", e.toString());
+            LOG.debug("Failed to publish the guard's journal, will retry: {}", e.toString());
         }
     }
 
@@ -74,9 +74,9 @@ public final class GuardFacts {
 
     private static void tell(String line, Consumer<Fact> teller) {
         Matcher fact = LINE.matcher(line);
-        // else half a line of a disk that was full
+        // A line that does not match was truncated by a full disk.
         if (fact.matches()) {
-            teller.accept(new Fact(fact.group(1), Long.parseLong(fact.group(2)), "its guard " + fact.group(3)));
+            teller.accept(new Fact(fact.group(1), Long.parseLong(fact.group(2)), "The guard " + fact.group(3)));
         }
     }
 }

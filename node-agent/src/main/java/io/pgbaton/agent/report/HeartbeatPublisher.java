@@ -18,12 +18,13 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Sends the heartbeat: with every look, at once when something changed, and on its own when a look takes long.
+/// Publishes a heartbeat after every observation, immediately on a change, and on a timer when an observation is
+/// slow.
 public final class HeartbeatPublisher implements Runnable {
 
     private static final Duration DESCRIBE_EVERY = Duration.ofSeconds(10);
 
-    /// A shorter wait for the server is not worth a word.
+    /// Shorter response delays are not reported.
     private static final Duration USUAL_ANSWER = Duration.ofSeconds(1);
 
     private final AgentConfig config;
@@ -35,7 +36,7 @@ public final class HeartbeatPublisher implements Runnable {
     private long lastDescribed;
     private volatile Heartbeat last;
 
-    /// Where a heartbeat's and a description's parts come from.
+    /// The data sources of heartbeats and node descriptions.
     public record Sources(
             Supplier<Observation> seen,
             DurableStanding durable,
@@ -43,9 +44,9 @@ public final class HeartbeatPublisher implements Runnable {
             String boot,
             Beside beside) {}
 
-    /// What some agents know and others do not: then it is null.
+    /// Optional details that only some agents have. Each is null if unavailable.
     public interface Beside {
-        /// A witness's look at the primary.
+        /// Returns a witness's last contact with the primary.
         default Heartbeat.@Nullable Sight sight() {
             return null;
         }
@@ -62,12 +63,12 @@ public final class HeartbeatPublisher implements Runnable {
             return null;
         }
 
-        /// Whether this agent speaks for its node, or could when the one that does is gone (rule D2).
+        /// Whether this agent is registered for its node, or could take over from the one that is (rule D2).
         default boolean mayTakeOver() {
             return true;
         }
 
-        /// Who looks at its server: a witness has none.
+        /// Returns the server's observer. A witness has none.
         default Optional<Observer> observer() {
             return Optional.empty();
         }
@@ -104,13 +105,13 @@ public final class HeartbeatPublisher implements Runnable {
         }
     }
 
-    /// Says at once who this node is: something of it changed that others wait for.
+    /// Publishes the node description immediately, after a change that other components are waiting for.
     public synchronized void describe() {
         lastDescribed = System.nanoTime();
         reports.report(described());
     }
 
-    /// Beats when the looks do not: a server that hangs must not silence its agent.
+    /// Publishes heartbeats while observations are blocked, so that a hung server does not silence its agent.
     @Override
     public void run() {
         long patience = config.timing().heartbeat().toNanos() * 3 / 2;
@@ -139,7 +140,7 @@ public final class HeartbeatPublisher implements Runnable {
     }
 
     private Heartbeat.Server server() {
-        // in this order: a look that ends between the two must not pass what was seen before it off as fresh
+        // The order matters: an observation that completes in between must not make the older one look fresh.
         Long unanswered = unansweredMillis();
         Observation seen = sources.seen().get();
         ServerStatus status = seen.status();
@@ -164,8 +165,9 @@ public final class HeartbeatPublisher implements Runnable {
                 seen.state(), status.role(), seen.systemId(), status.wal(), replication, null, unanswered);
     }
 
-    /// Who decides over a lost primary may never have heard how far it was: the lag of a candidate is measured by
-    /// it. It is no position of a server that runs, nor of other files.
+    /// Includes the last known WAL position of a server that is down, because the failover service measures a
+    /// candidate's lag against it and may not have received it. It is omitted for a running server and after the
+    /// data directory is replaced.
     private Heartbeat.Server withoutAnswer(Observation seen, @Nullable Long unanswered) {
         boolean alive = seen.state() == ServerState.RUNNING;
         boolean others = seen.state() == ServerState.NO_DATA || seen.state() == ServerState.REBUILDING;

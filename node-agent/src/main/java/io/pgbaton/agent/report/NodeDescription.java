@@ -8,7 +8,7 @@ import io.pgbaton.contracts.report.NodeProfile;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 
-/// Says who this node is, from its configuration. The password stays here.
+/// Builds this node's description from its configuration. The password is never included.
 final class NodeDescription {
 
     private static final String VERSION = version();

@@ -7,7 +7,7 @@ import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Looks once an interval, says so when something changed, and has a heartbeat sent with what was seen.
+/// Observes the server once per interval, publishes a heartbeat and signals changes.
 public final class ObservationLoop implements Runnable {
 
     private static final Logger LOG = LoggerFactory.getLogger(ObservationLoop.class);
@@ -51,7 +51,7 @@ public final class ObservationLoop implements Runnable {
             }
             serverEvents.tell(seen, System.nanoTime() / 1_000_000);
         } catch (RuntimeException e) {
-            LOG.error("looking at the server failed: {}", e.toString());
+            LOG.error("Failed to check the state of PostgreSQL: {}", e.toString());
         }
     }
 }

@@ -15,8 +15,8 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// What was told of this server last, on disk: an agent that comes back tells nothing a second time. `state` is the
-/// server's, `troubles` are those that are not over yet, `slots` the replication slots that nobody uses.
+/// What the agent last reported about its server. It is stored on disk, so that a restarted agent does not repeat
+/// events. `troubles` are the unresolved problems, and `slots` the unused replication slots.
 public record ReportedState(ServerState state, Set<Reason> troubles, Set<String> slots) {
 
     public static final ReportedState NOTHING = new ReportedState(ServerState.NO_DATA, Set.of(), Set.of());
@@ -40,14 +40,13 @@ public record ReportedState(ServerState state, Set<Reason> troubles, Set<String>
         return new ReportedState(state, troubles, now);
     }
 
-    /// Where it is kept. What cannot be read, or was written by another version, counts as nothing told.
+    /// Storage for the state. An unreadable or incompatible file is treated as if nothing had been reported.
     public interface Memory {
         ReportedState recall();
 
         void keep(ReportedState told);
 
-        /// When that was done last, in milliseconds since 1970; 0 when it never was. It stands still while the state
-        /// directory cannot be written.
+        /// Returns the time of the last successful save in epoch milliseconds, or 0 if there was none.
         long lastKept();
     }
 
@@ -85,13 +84,13 @@ public record ReportedState(ServerState state, Set<Reason> troubles, Set<String>
             }
             return read;
         } catch (IOException | RuntimeException e) {
-            LOG.debug("{} cannot be read, so it counts as nothing told: {}", file, e.toString());
+            LOG.debug("Failed to read {}; assuming that nothing was reported: {}", file, e.toString());
             return NOTHING;
         }
     }
 
-    /// Not synced, since it is written in the middle of a failover, and costs a repetition when it is lost. That the
-    /// state directory cannot be written is told by itself.
+    /// Writes without syncing, because this happens during a failover and a lost write only repeats an event. An
+    /// unwritable state directory is reported separately.
     private static void write(Path file, ReportedState told) {
         try {
             Path beside = file.resolveSibling("told.new");
@@ -102,7 +101,7 @@ public record ReportedState(ServerState state, Set<Reason> troubles, Set<String>
                             + joined(told.slots().stream()) + "\n");
             Files.move(beside, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         } catch (IOException e) {
-            LOG.debug("{} cannot be written: {}", file, e.toString());
+            LOG.debug("Failed to write {}: {}", file, e.toString());
         }
     }
 

@@ -2,7 +2,7 @@ package io.pgbaton.agent.report;
 
 import io.pgbaton.contracts.report.Report;
 
-/// Where reports go. Never blocks for long; a report that cannot be sent is superseded by the next.
+/// Publishes reports without blocking for long. A report that cannot be sent is superseded by the next one.
 public interface Reports {
 
     void report(Report report);

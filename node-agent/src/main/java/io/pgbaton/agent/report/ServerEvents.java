@@ -21,11 +21,11 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Turns what changed from look to look into events. What was told stays known over a restart, so that one fact is
-/// one event. Used by one thread.
+/// Emits events for changes between observations. What was reported is stored, so that a restart does not repeat
+/// events. Not thread-safe.
 public final class ServerEvents {
 
-    /// A trouble that comes again within this time has not been over.
+    /// A problem is resolved only if it does not recur for this long.
     static final long OVER_MILLIS = 10_000;
 
     private static final Logger LOG = LoggerFactory.getLogger(ServerEvents.class);
@@ -39,9 +39,13 @@ public final class ServerEvents {
     private long quietSince = -1;
     private volatile NodeDescribed.@Nullable Condition condition;
 
-    /// What it knows from others: whether anything is to be told, what was told before, what the guard did, the
-    /// names of the cluster's nodes, the log that slots hold back which nobody uses here; and whom to tell that the
-    /// condition is another one.
+    /// The collaborators.
+    ///
+    /// @param heeded whether events may be emitted
+    /// @param memory stores what was reported
+    /// @param members the cluster's nodes by name
+    /// @param unusedSlots the WAL retained by each unused slot
+    /// @param changed runs when the condition changes
     public record Sources(
             BooleanSupplier heeded,
             ReportedState.Memory memory,
@@ -58,7 +62,7 @@ public final class ServerEvents {
         this.slots = new UnusedSlots(events);
     }
 
-    /// What is wrong with the server now; null when nothing is.
+    /// Returns the server's current problem, or null if there is none.
     public NodeDescribed.@Nullable Condition condition() {
         return condition;
     }
@@ -84,14 +88,14 @@ public final class ServerEvents {
         ServerState state = seen.state();
         boolean wasUp = told.state() == ServerState.RUNNING;
         if (state == ServerState.RUNNING && !wasUp) {
-            events.announce(EventKind.SERVER_UP, Events.Said.well("the server runs as " + seen.role()));
+            events.announce(EventKind.SERVER_UP, Events.Said.well("PostgreSQL is running as " + seen.role()));
         } else if (wasUp && (state == ServerState.CRASHED || state == ServerState.HUNG)) {
             tellDown(state, found);
         }
     }
 
-    /// A server on its way is what it was: one that was ended and is up again before the next look was never seen down,
-    /// and did not come back.
+    /// Keeps the previous state while the server is starting or stopping. A restart between two observations
+    /// therefore emits neither a down nor an up event.
     private ServerState settled(ServerState seen) {
         return seen == ServerState.STARTING || seen == ServerState.STOPPING ? told.state() : seen;
     }
@@ -112,7 +116,7 @@ public final class ServerEvents {
         Reason reasonBefore = before == null ? null : before.trouble();
         Set<String> slotsBefore =
                 before == null ? Set.of() : before.unusedSlots().keySet();
-        // bytes only grow: they are said with the next description
+        // Changes in retained bytes wait for the next periodic description.
         if (reasonBefore != (trouble == null ? null : trouble.reason()) || !slotsBefore.equals(unused.keySet())) {
             sources.changed().run();
         }
@@ -129,7 +133,7 @@ public final class ServerEvents {
         }
     }
 
-    /// Why an agent cannot go on, with the state directory `state`. The next one repeats it as the same event.
+    /// Reports why the agent must exit. An agent that restarts and fails again emits the same event ID.
     public static void tellLast(Events events, Path state, String why) {
         ReportedState.Memory memory = ReportedState.in(state);
         if (new StateDirectoryCheck(state).look(0).isPresent()) {
@@ -138,11 +142,11 @@ public final class ServerEvents {
             events.announce(
                     EventKind.AGENT_REFUSED,
                     why + " since " + memory.lastKept(),
-                    Events.Said.failed("the agent cannot go on: " + why));
+                    Events.Said.failed("The agent cannot continue: " + why));
         }
     }
 
-    /// That it was told cannot be kept: agents that come and go meanwhile tell one event.
+    /// Uses a stable event ID, because successive agents cannot record that they have reported the problem.
     private static void tellStateNotWritable(Events events, ReportedState.Memory memory, String details) {
         events.announce(
                 EventKind.SERVER_DEGRADED,
@@ -165,12 +169,12 @@ public final class ServerEvents {
     }
 
     private void tellDown(ServerState state, Optional<Trouble> found) {
-        String words = state.name().toLowerCase(Locale.ROOT);
+        String words = state == ServerState.HUNG ? "is hung" : "crashed";
         events.announce(
                 EventKind.SERVER_DOWN,
                 new Events.Said(
                         false,
-                        "the server is " + words
+                        "PostgreSQL " + words
                                 + found.map(why -> ": " + why.details()).orElse(""),
                         found.map(why -> Map.of(
                                         "state",
@@ -180,12 +184,12 @@ public final class ServerEvents {
                                 .orElse(Map.of("state", state.name()))));
     }
 
-    /// A server that is down has its own event; what only degrades it is told when it begins, each reason once, and
-    /// when all of it has been over for a while. Answers what is not over.
+    /// Reports each degradation once when it starts, and reports recovery once all have been absent for a while. A
+    /// server that is down has its own event. Returns the unresolved reasons.
     private Set<Reason> tellTrouble(@Nullable Trouble now, boolean degrades, long nowMillis) {
         if (now == null && !degrades) {
             quietSince = -1;
-            return told.troubles(); // it may be there still when the server is back
+            return told.troubles(); // The problem may still exist when the server is back.
         }
         Set<Reason> open = EnumSet.noneOf(Reason.class);
         open.addAll(told.troubles());
@@ -203,7 +207,7 @@ public final class ServerEvents {
         }
         open.forEach(reason -> events.announce(
                 EventKind.SERVER_RESTORED,
-                Events.Said.well("no longer: " + reason.meaning(), Map.of("reason", reason.name()))));
+                Events.Said.well("Resolved: " + reason.meaning(), Map.of("reason", reason.name()))));
         return Set.of();
     }
 }

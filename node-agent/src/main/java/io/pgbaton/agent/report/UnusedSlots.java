@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/// Replication slots that nobody uses on a standby: most stayed behind when it was primary, and its log grows for them
-/// until the disk is full. Told when one is found, and when it is gone.
+/// Reports unused replication slots on a standby, when they appear and when they are gone. They are usually left
+/// over from when the node was primary, and they retain WAL until the disk is full.
 final class UnusedSlots {
 
     private final Events events;
@@ -16,7 +16,7 @@ final class UnusedSlots {
         this.events = events;
     }
 
-    /// `bytes` is the log that each of them holds back now. Answers those that are told.
+    /// Emits events for changes and returns the reported slots. `bytes` is the WAL that each slot retains.
     Set<String> tell(Map<String, Long> bytes, Set<String> told) {
         for (String slot : new TreeSet<>(bytes.keySet())) {
             if (!told.contains(slot)) {
@@ -39,7 +39,7 @@ final class UnusedSlots {
                 events.announce(
                         EventKind.SERVER_RESTORED,
                         Events.Said.well(
-                                "no longer: replication slot " + slot + " holds log back and nobody uses it",
+                                "Resolved: unused replication slot " + slot + " was retaining WAL",
                                 Map.of("reason", Reason.SLOT_UNUSED.name(), "slot", slot)));
             }
         }
@@ -47,9 +47,9 @@ final class UnusedSlots {
     }
 
     private static String sentence(String slot, long bytes) {
-        return "replication slot " + slot + " holds " + bytes
-                + " bytes of log back on this standby, and nobody uses it:"
-                + " have its consumer connect to the primary, where it needs a slot of its own, and then run SELECT"
-                + " pg_drop_replication_slot('" + slot.replace("'", "''") + "') here";
+        return "Unused replication slot " + slot + " retains " + bytes
+         + " bytes of WAL on this standby."
+         + " Connect its consumer to a new slot on the primary, then run this on the standby: SELECT"
+         + " pg_drop_replication_slot('" + slot.replace("'", "''") + "')";
     }
 }

@@ -1,4 +1,4 @@
-/// Reports what was seen: heartbeats, and one event for each change, also over a restart of the agent.
+/// Publishes heartbeats and one event per change, even across agent restarts.
 @NullMarked
 package io.pgbaton.agent.report;
 

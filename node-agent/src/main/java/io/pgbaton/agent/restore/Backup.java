@@ -8,16 +8,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// A backup as its tool describes it. `systemId` is empty where the tool does not say; `bytes` is its size when
-/// restored, about.
+/// A backup as described by its tool. `systemId` is empty if the tool does not report it. `bytes` is the
+/// approximate restored size.
 public record Backup(String label, Optional<SystemId> systemId, End end, long bytes, List<Tablespace> tablespaces) {
 
-    /// What of the log a server has to replay before it is consistent.
+    /// The WAL position that a restored server must reach to be consistent.
     public record End(Timeline timeline, Lsn position) {}
 
     public record Tablespace(String name, Path location) {}
 
-    /// Where its tablespaces go.
+    /// Returns the locations of the tablespaces after applying `mapping`.
     public List<Path> places(Map<Path, Path> mapping) {
         return tablespaces.stream()
                 .map(space -> mapping.getOrDefault(space.location(), space.location()))

@@ -7,31 +7,31 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// A program that keeps backups and restores them: how it is called, and what it leaves behind.
+/// An external backup tool: its commands and the cleanup that it needs.
 public sealed interface BackupTool permits PgBackRest, Barman {
 
-    /// The name of the program.
+    /// Returns the name of the executable.
     String program();
 
-    /// Which backups, for a person: `stanza orders`.
+    /// Describes the backup set for messages, such as `stanza orders`.
     String what();
 
-    /// The latest backup. An exception says what the tool said, and what to do.
+    /// Returns the latest backup. An exception carries the tool's error message.
     Backup latest(Asking asking) throws IOException;
 
-    /// Has all that is in the backup looked through, before it is restored; empty when the restore does that.
+    /// Returns the command that verifies a backup before a restore, or empty if the restore verifies it.
     Optional<List<String>> verification(Backup backup);
 
-    /// Restores into an empty directory, as a standby.
+    /// Returns the command that restores a backup into an empty directory as a standby.
     List<String> restoring(Backup backup, Path into, Map<Path, Path> tablespaces);
 
-    /// Puts back what the tool changed of the server's settings.
+    /// Reverts the tool's changes to the server's settings.
     void settle(Path restored) throws IOException;
 
-    /// The `restore_command` of a server in `dataDirectory`, without a way round by another user.
+    /// Returns the `restore_command` for a server in `dataDirectory`. It does not switch to another user.
     String restoreCommand(Path dataDirectory);
 
-    /// Runs a command and answers what it wrote, whatever came of it.
+    /// Runs a command and returns its output, regardless of the exit status.
     interface Asking {
         String ask(List<String> command) throws IOException;
     }
@@ -40,7 +40,7 @@ public sealed interface BackupTool permits PgBackRest, Barman {
         return switch (backups.tool()) {
             case PGBACKREST -> new PgBackRest(backups.name(), backups.file());
             case BARMAN -> new Barman(backups.name(), backups.file());
-            case PG_BASEBACKUP -> throw new IllegalArgumentException("pg_basebackup keeps no backups");
+            case PG_BASEBACKUP -> throw new IllegalArgumentException("pg_basebackup has no backup repository");
         };
     }
 }

@@ -12,10 +12,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Barman on this host, with its catalogue here or mounted, as the user that runs the server (its `barman_user`).
+/// Runs Barman on this host, with a local or mounted catalog, as the user that runs PostgreSQL (its `barman_user`).
 record Barman(String server, Optional<Path> file) implements BackupTool {
 
-    /// What Barman leaves of the files that it changed.
+    /// The suffix of the copies that Barman keeps of the files it changes.
     private static final String UNCHANGED = ".origin";
 
     @Override
@@ -33,7 +33,7 @@ record Barman(String server, Optional<Path> file) implements BackupTool {
         JsonNode answer = ToolOutput.json(asking.ask(command("-f", "json", "show-backup", server, "latest")));
         JsonNode backup = answer.path(server);
         if (!backup.has("backup_id")) {
-            throw new IOException(answer.path("_ERROR").path(0).asText("it says nothing of it"));
+            throw new IOException(answer.path("_ERROR").path(0).asText("Barman returned no backup information"));
         }
         if (!backup.path("status").asText().equals("DONE")) {
             throw new IOException("backup " + backup.path("backup_id").asText() + " is "
@@ -54,7 +54,7 @@ record Barman(String server, Optional<Path> file) implements BackupTool {
         return Optional.of(command("verify-backup", server, backup.label()));
     }
 
-    /// Without the log: the server fetches what it needs itself.
+    /// Restores no WAL. The server fetches what it needs.
     @Override
     public List<String> restoring(Backup backup, Path into, Map<Path, Path> tablespaces) {
         List<String> command = command("recover", "--standby-mode", "--get-wal");
@@ -68,8 +68,8 @@ record Barman(String server, Optional<Path> file) implements BackupTool {
         return command;
     }
 
-    /// Barman turns `archive_command` off in what it restores, and has the log fetched through sudo. A standby may be
-    /// promoted, and then archives as the primary did.
+    /// Restores the original configuration. Barman disables `archive_command` and fetches WAL through sudo, but a
+    /// standby must archive like the primary once it is promoted.
     @Override
     public void settle(Path restored) throws IOException {
         for (String name : List.of("postgresql.conf", "postgresql.auto.conf")) {

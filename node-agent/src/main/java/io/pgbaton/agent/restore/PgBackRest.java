@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// pgBackRest: on this host, whether the repository is here or elsewhere is its own affair.
+/// Runs pgBackRest on this host. The repository can be local or remote.
 record PgBackRest(String stanza, Optional<Path> file) implements BackupTool {
 
     private static final int TIMELINE_DIGITS = 8;
@@ -32,7 +32,7 @@ record PgBackRest(String stanza, Optional<Path> file) implements BackupTool {
     public Backup latest(Asking asking) throws IOException {
         JsonNode all = described(asking, List.of());
         String label = last(all.path("backup"), "no backup").path("label").asText();
-        // only asked for by its label it says its tablespaces
+        // pgBackRest lists tablespaces only when a backup is selected by label.
         JsonNode one = described(asking, List.of("--set=" + label));
         JsonNode backup = last(one.path("backup"), "no backup " + label);
         Backup.End end = new Backup.End(
@@ -47,7 +47,7 @@ record PgBackRest(String stanza, Optional<Path> file) implements BackupTool {
                 ToolOutput.tablespaces(backup.path("tablespace"), "destination"));
     }
 
-    /// Each has a database of its own after an upgrade.
+    /// Returns the backup's system identifier. After an upgrade, a stanza has more than one.
     private static Optional<SystemId> systemId(JsonNode stanza, JsonNode backup) {
         long database = backup.path("database").path("id").asLong();
         for (JsonNode entry : stanza.path("db")) {
@@ -64,7 +64,7 @@ record PgBackRest(String stanza, Optional<Path> file) implements BackupTool {
         JsonNode described = ToolOutput.json(asking.ask(command)).path(0);
         JsonNode status = described.path("status");
         if (status.path("code").asInt(-1) != 0) {
-            throw new IOException(status.path("message").asText("it says nothing of it"));
+            throw new IOException(status.path("message").asText("pgBackRest returned no stanza information"));
         }
         return described;
     }
@@ -78,7 +78,7 @@ record PgBackRest(String stanza, Optional<Path> file) implements BackupTool {
 
     @Override
     public Optional<List<String>> verification(Backup backup) {
-        // it compares each file's checksum while it restores it
+        // pgBackRest verifies each file's checksum during the restore.
         return Optional.empty();
     }
 
@@ -95,7 +95,7 @@ record PgBackRest(String stanza, Optional<Path> file) implements BackupTool {
         return command("restore", options.toArray(String[]::new));
     }
 
-    /// Its `restore_command` names the directory it restored into, which is not where the server will be.
+    /// Removes pgBackRest's `restore_command`, which names the staging directory instead of the data directory.
     @Override
     public void settle(Path restored) throws IOException {
         new DataDirectory(restored).autoConf().forget("restore_command");
@@ -106,7 +106,7 @@ record PgBackRest(String stanza, Optional<Path> file) implements BackupTool {
         return String.join(" ", command("archive-get", "--pg1-path=" + inRestoreCommand(dataDirectory))) + " %f \"%p\"";
     }
 
-    /// For the shell, and before it for PostgreSQL, which writes file names where a percent sign is.
+    /// Quotes a path for the shell and escapes percent signs, which PostgreSQL would expand.
     private static String inRestoreCommand(Path path) {
         return ShellWords.quoted(path.toString()).replace("%", "%%");
     }

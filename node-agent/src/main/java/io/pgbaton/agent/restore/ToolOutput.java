@@ -8,14 +8,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Reads what a tool wrote.
+/// Parses the output of a backup tool.
 public final class ToolOutput {
 
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private ToolOutput() {}
 
-    /// Warnings may come before it.
+    /// Parses JSON output, skipping any warnings before it.
     static JsonNode json(String output) throws IOException {
         List<String> lines = output.lines()
                 .dropWhile(line -> !line.startsWith("{") && !line.startsWith("["))
@@ -25,12 +25,12 @@ public final class ToolOutput {
                 return JSON.readTree(String.join("\n", lines));
             }
         } catch (JsonProcessingException e) {
-            // told below, in the tool's own words
+            // Reported below with the tool's own message.
         }
         throw new IOException(reason(output));
     }
 
-    /// Why a tool failed: its first line that says so, else its last.
+    /// Returns the first error line, or else the last line.
     public static String reason(String output) {
         List<String> lines = output.lines()
                 .map(String::strip)
@@ -45,7 +45,7 @@ public final class ToolOutput {
     static String text(JsonNode node, String name) throws IOException {
         String text = node.path(name).asText("");
         if (text.isEmpty()) {
-            throw new IOException("it does not say \"" + name + "\" of its latest backup: is it too old a version?");
+            throw new IOException("its output for the latest backup has no \"" + name + "\" field; the tool's version may be too old");
         }
         return text;
     }

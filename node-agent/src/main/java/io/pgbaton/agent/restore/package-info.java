@@ -1,5 +1,4 @@
-/// Backups of this cluster: what pgBackRest or Barman has of it, and how each restores one. They do the work; here is
-/// how they are called.
+/// Finds and restores backups with pgBackRest or Barman.
 @NullMarked
 package io.pgbaton.agent.restore;
 

@@ -8,8 +8,8 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// The decision log as read so far. `urgency` grows when something new is asked of this node, so that a move that
-/// waits can give way.
+/// The decision log as read so far, shared between threads. `urgency` increases with each new command for this
+/// node, so that a waiting move can yield.
 public final class DecisionLogState {
 
     private volatile DecisionLog log;
@@ -36,8 +36,8 @@ public final class DecisionLogState {
         }
     }
 
-    /// The log was read to where it ended when reading began (rule R1). Stays so. What was to be done once was
-    /// said to an earlier run of this agent.
+    /// Records that the reader has reached the end that the decision log had at startup (rule R1). A one-time
+    /// action read before then was meant for an earlier agent process and is dropped.
     public void caughtUp() {
         Decision.Serve earlier = log.orders().serve();
         if (!caughtUp && earlier != null) {
@@ -49,13 +49,13 @@ public final class DecisionLogState {
         caughtUp = true;
     }
 
-    /// Whether this node's grant for `term` counts towards a majority (rule L8).
+    /// Whether this node's grant for `term` counts toward a majority (rule L8).
     public boolean votesFor(Term term) {
         Term lowest = votesFrom;
         return lowest != null && term.isAtLeast(lowest);
     }
 
-    /// The log no longer contains the view that was read from it (rule O6).
+    /// Records that the decision log has lost the view that was read from it (rule O6).
     public synchronized void markLost() {
         log = log.markedLost();
     }
@@ -64,7 +64,7 @@ public final class DecisionLogState {
         log = log.served(done);
     }
 
-    /// What is to be done once and was read longer ago than this.
+    /// Returns the pending one-time action if it was read more than `age` ago.
     public synchronized Optional<Decision.Serve> serveOlderThan(Duration age) {
         return Optional.ofNullable(log.orders().serve()).filter(_ -> System.nanoTime() - serveReadAt > age.toNanos());
     }

@@ -4,7 +4,7 @@ import io.pgbaton.agent.lease.Standing;
 import io.pgbaton.agent.lease.StandingStore;
 import java.util.function.UnaryOperator;
 
-/// What this node has bound itself to, now. A change is on disk before anybody sees it.
+/// Holds the node's current [Standing]. A change is written to disk before it becomes visible.
 public final class DurableStanding {
 
     private final StandingStore store;
@@ -19,7 +19,7 @@ public final class DurableStanding {
         return standing;
     }
 
-    /// For when somebody has removed the file.
+    /// Writes the state again after its file was deleted.
     public synchronized void writeAgain() {
         store.write(standing);
     }

@@ -16,8 +16,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/// The lease and the grants of this node, now. No thread waits for a disk to read them; the lease file is written
-/// by whoever calls [#write].
+/// The current lease and grants of this node. Readers never wait for the disk. The lease file is written by the
+/// caller of [#write].
 public final class LeaseState {
 
     private final LeaseRules rules;
@@ -32,7 +32,7 @@ public final class LeaseState {
     private final StoredFacts facts;
     private volatile BooleanSupplier heeded = () -> true;
 
-    /// What a lease needs of the host: its clock, the files, and which server the guard is to kill.
+    /// The host's clock, the lease files, and the data directory of the server that the guard kills.
     public record Host(HostClock clock, LeaseStore store, String dataDirectory) {}
 
     public LeaseState(LeaseRules rules, Host host, DurableStanding durable) {
@@ -45,7 +45,7 @@ public final class LeaseState {
         heedGuard();
     }
 
-    /// L7: goes on with what the lease file says, or answers what has to be given up before anything else.
+    /// Resumes the lease from the lease file, or returns the fence that must happen first (rule L7).
     public LeaseAfterRestart restart() {
         LeaseAfterRestart restart = LeaseAfterRestart.from(
                 host.store().read(), durable.standing(), rules, host.clock().boot(), now());
@@ -71,7 +71,7 @@ public final class LeaseState {
         return lease;
     }
 
-    /// Of the host, as the guard names it, too.
+    /// Returns the host's boot ID, which the guard also uses.
     public String boot() {
         return host.clock().boot();
     }
@@ -80,7 +80,7 @@ public final class LeaseState {
         return host.clock().ceiling();
     }
 
-    /// The time for a sending that is about to begin.
+    /// Returns the time to record for a send that is about to start.
     public long sendTime() {
         return host.clock().floor();
     }
@@ -94,24 +94,25 @@ public final class LeaseState {
         return lease;
     }
 
-    /// An event of the lease; `now` is looked up when it is its turn.
+    /// Applies an event to the lease. `now` is read after the lock is acquired.
     public synchronized LeaseClock change(BiFunction<LeaseClock, Long, LeaseClock> event) {
         return change(clock -> event.apply(clock, now()));
     }
 
-    /// D2: no heartbeat renews a lease, and nothing is granted, while another agent speaks for this node.
+    /// Sets the check for whether this agent is registered for its node. While it is not, heartbeats renew nothing
+    /// and no grants are given (rule D2).
     public void heededWhile(BooleanSupplier inForce) {
         heeded = inForce;
     }
 
-    /// L1: Kafka has acknowledged this heartbeat.
+    /// Applies Kafka's acknowledgement of a heartbeat (rule L1).
     public void acknowledged(LeaseClock.Beat beat) {
         if (heeded.getAsBoolean()) {
             change((clock, now) -> clock.acknowledged(beat, now));
         }
     }
 
-    /// L9: extends the lease if the view lets this primary run standalone.
+    /// Extends the lease if the view lets this primary run standalone (rule L9).
     public void extendAlone() {
         if (heeded.getAsBoolean()) {
             long from = sendTime();
@@ -119,27 +120,27 @@ public final class LeaseState {
         }
     }
 
-    /// Whether what this node has granted still binds it.
+    /// Whether a grant that this node gave is still active.
     public boolean grantRuns() {
         return grants.runs(now());
     }
 
-    /// Waits for a term to lead under, at most `millis`.
+    /// Waits up to `millis` for this node to become the designated primary of a new term.
     public void awaitTerm(long millis) throws InterruptedException {
         led.await(millis);
     }
 
-    /// A promotion that gives way before its lease has begun.
+    /// Withdraws from a promotion whose lease has not begun.
     public void standBack() {
         change(clock -> clock.begun() ? clock : clock.ended());
     }
 
-    /// Answers a request for a grant (rule L2). A promise and a grant exclude each other.
+    /// Responds to a grant request (rule L2). Promises and grants are mutually exclusive.
     public Grants.Answer grant(Grants.Request request) {
         synchronized (promising) {
             if (!heeded.getAsBoolean()) {
                 return new Grants.Answer(
-                        grants, false, durable.standing().promised(), "another agent speaks for this node");
+                        grants, false, durable.standing().promised(), "another agent is registered for this node");
             }
             Grants.Answer answer = grants.asked(request, durable.standing(), lease.leads(), rules, now());
             grants = answer.remembered();
@@ -147,7 +148,7 @@ public final class LeaseState {
         }
     }
 
-    /// Answers a freeze (rules F3, F4); a promise is on disk when this returns.
+    /// Responds to a freeze (rules F3, F4). A promise is on disk when this returns.
     public FreezeReply reply(Decision.Freeze freeze, @Nullable Long receivedMillisAgo) {
         synchronized (promising) {
             FreezeReply.Hearing hearing = new FreezeReply.Hearing(grants, lease);
@@ -160,8 +161,7 @@ public final class LeaseState {
         }
     }
 
-    /// Brings the lease file up to date when a renewal is worth it. Before a promotion is called it must have been
-    /// (rule L6).
+    /// Updates the lease file if it is stale. This must be called before `pg_promote` (rule L6).
     public void write() {
         synchronized (writing) {
             LeaseClock now = lease;
@@ -177,8 +177,8 @@ public final class LeaseState {
         }
     }
 
-    /// The terms up to `given` are given up, on disk: no lease of theirs, and no file of one. A newer lease is not
-    /// touched: whoever ends an old one may have taken its time.
+    /// Ends the lease and removes its file once the terms up to `upTo` are fenced on disk. A lease of a newer term
+    /// is kept, because the caller may have been delayed.
     public void end(Term given) {
         change(clock -> clock.term().isAbove(given) ? clock : clock.ended());
         synchronized (writing) {
@@ -189,7 +189,7 @@ public final class LeaseState {
         }
     }
 
-    /// What the guard gave up in this node's name is given up (rule L3).
+    /// Records a fence that the guard has performed (rule L3).
     public void heedGuard() {
         Term given = host.store().fencedByGuard();
         if (given.isAbove(durable.standing().fenced())) {

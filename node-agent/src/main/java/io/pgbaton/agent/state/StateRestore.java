@@ -8,8 +8,8 @@ import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Writes down again what the next agent of this node has to know, when somebody has emptied the state directory while
-/// this one runs. Without it the next one would be another installation (rule D2), which a primary has to wait for.
+/// Rewrites the state files if the state directory is emptied while the agent is running. Otherwise the next agent
+/// would have a new installation ID (rule D2), and a primary would have to wait for it to take over.
 public final class StateRestore implements Runnable {
 
     private static final Logger LOG = LoggerFactory.getLogger(StateRestore.class);
@@ -36,10 +36,10 @@ public final class StateRestore implements Runnable {
     private void restore() {
         try {
             if (state.reclaim(standing::writeAgain)) {
-                LOG.warn("somebody emptied {}: what this agent knows is written there again", state.path());
+                LOG.warn("The state directory {} was emptied; restored its files from memory", state.path());
             }
         } catch (StateProblem | IOException e) {
-            LOG.debug("{} is not there: {}", state.path(), e.getMessage());
+            LOG.debug("Failed to restore the state directory {}: {}", state.path(), e.getMessage());
         }
     }
 }

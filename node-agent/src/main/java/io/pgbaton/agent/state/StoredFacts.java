@@ -28,7 +28,8 @@ public final class StoredFacts {
         return view;
     }
 
-    /// Stores the view that `log` has now. It is read under the lock, so that an older view never replaces a newer one.
+    /// Stores the current view of `log`. It is read under the lock, so that an older view never replaces a newer
+    /// one.
     public synchronized void storeView(DecisionLogState log) {
         ClusterView current = log.log().view();
         if (current.version() > 0 && !view.equals(Optional.of(current))) {
@@ -37,7 +38,7 @@ public final class StoredFacts {
         }
     }
 
-    /// The furthest position that a primary has published: this node itself, or the one that asks it for grants.
+    /// Returns the furthest position published by a primary: this node, or the one that requests grants from it.
     public @Nullable PrimaryPosition position() {
         return position.get();
     }
@@ -46,8 +47,7 @@ public final class StoredFacts {
         position.updateAndGet(published::orLater);
     }
 
-    /// Stores the position unless this node's own WAL, which ends at `own`, already shows that the primary got that
-    /// far.
+    /// Stores the position, unless the local WAL already shows that the primary reached it.
     public synchronized void storePosition(Heartbeat.@Nullable Wal own) {
         PrimaryPosition known = position.get();
         if (known != null && known.needsStoring(storedPosition, own)) {

@@ -1,5 +1,4 @@
-/// What the agent's threads share: the decision log as read so far, the lease, and what the node has bound itself
-/// to.
+/// State shared by the agent's threads: the decision log as read so far, the lease, and the node's durable state.
 @NullMarked
 package io.pgbaton.agent.state;
 

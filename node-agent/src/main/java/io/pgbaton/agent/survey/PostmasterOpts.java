@@ -10,7 +10,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 
-/// How the server beside a repmgr.conf was started: PostgreSQL writes it to `postmaster.opts`, one line.
+/// Reads the server's command line from `postmaster.opts` in the data directory named by repmgr.conf.
 final class PostmasterOpts {
 
     private PostmasterOpts() {}
@@ -25,7 +25,7 @@ final class PostmasterOpts {
         } catch (NoSuchFileException e) {
             return unknown(file + " does not exist");
         } catch (AccessDeniedException e) {
-            return unknown(file + " may not be read");
+            return unknown(file + " is not readable");
         } catch (IOException e) {
             return unknown(file + ": " + e.getMessage());
         }

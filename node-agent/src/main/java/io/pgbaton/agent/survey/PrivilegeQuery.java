@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// What the role of a connection may not do.
+/// Finds the required privileges that a connection's role lacks.
 final class PrivilegeQuery {
 
     private static final String ROLE = """
@@ -34,7 +34,7 @@ final class PrivilegeQuery {
 
     record Rights(String role, boolean superuser, Set<RequiredPrivilege> lacking) {}
 
-    /// `streaming` is the role that standbys stream as, where it is another one.
+    /// `replicationUser` is the role that standbys connect as, if one is configured.
     static Rights ask(Connection connection, Optional<String> streaming) throws SQLException {
         try (Statement statement = connection.createStatement();
                 ResultSet row = statement.executeQuery(ROLE)) {

@@ -14,7 +14,7 @@ import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// What repmgr keeps in the databases it manages.
+/// Queries repmgr's metadata.
 public final class RepmgrQuery {
 
     private static final String NODES = """
@@ -22,7 +22,7 @@ public final class RepmgrQuery {
               FROM repmgr.nodes ORDER BY node_id
             """;
 
-    /// Its functions answer NULL where the shared library is not loaded.
+    /// repmgr's functions return NULL if its shared library is not loaded.
     private static final String FOUND = """
             SELECT pg_catalog.pg_is_in_recovery(), pg_catalog.pg_postmaster_start_time()::text,
                    coalesce(repmgr.repmgrd_is_running(), false),
@@ -86,7 +86,7 @@ public final class RepmgrQuery {
         }
     }
 
-    /// The repmgrd beside this server.
+    /// Returns the state of the server's repmgrd.
     public static Survey.Daemon daemon(Connection connection) throws SQLException {
         return found(connection).repmgrd();
     }
@@ -99,7 +99,7 @@ public final class RepmgrQuery {
         };
     }
 
-    /// One that cannot be read leads nowhere, and is said to when it is tried.
+    /// Replaces an invalid conninfo with an unresolvable host, so that the connection attempt reports it.
     private static Conninfo parsed(ResultSet row) throws SQLException {
         try {
             return Conninfo.parse(row.getString(8));

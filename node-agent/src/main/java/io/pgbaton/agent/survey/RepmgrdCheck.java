@@ -14,25 +14,26 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Two of them must not manage one server: each would promote or repoint it behind the other's back. Looked at before
-/// a running server is managed for the first time; from then on its lease comes first, and a start may not be held up.
+/// Prevents the agent and repmgrd from managing the same server, where each could promote or reconfigure it without
+/// the other's knowledge. The check runs only before a running server is first managed, because later starts must
+/// renew the lease without delay.
 public final class RepmgrdCheck {
 
     private static final Logger LOG = LoggerFactory.getLogger(RepmgrdCheck.class);
 
     private RepmgrdCheck() {}
 
-    /// Fails when repmgrd runs beside the server and is not paused. A server that cannot be asked stands for none:
-    /// it may be down, and it is then the agent that has to start it.
+    /// Fails if repmgrd is running and not paused. Passes if the server cannot be queried, because it may be down
+    /// and need the agent to start it.
     public static void refuse(AgentConfig config) {
         found(config).filter(Survey.Daemon::runs).ifPresent(daemon -> {
             String node = "node " + config.node().id() + " (" + config.node().name() + ")";
             if (daemon.acts()) {
-                throw new ConfigProblem("repmgrd (pid " + daemon.pid() + ") manages the server of " + node
-                        + ": stop it first, on every node (kill " + daemon.pid()
-                        + ", or your service manager); nothing was changed");
+                throw new ConfigProblem("repmgrd (pid " + daemon.pid() + ") is managing the server of " + node
+                 + ". Stop repmgrd on every node first (kill " + daemon.pid()
+                 + ", or use your service manager). Nothing was changed.");
             }
-            LOG.warn("a paused repmgrd (pid {}) runs beside the server of {}: stop it", daemon.pid(), node);
+            LOG.warn("A paused repmgrd (pid {}) is running for {}. Stop it.", daemon.pid(), node);
         });
     }
 
@@ -50,7 +51,7 @@ public final class RepmgrdCheck {
                 sessions.open(config.node().conninfo(), config.timing().hang())) {
             return RepmgrQuery.isInstalled(connection) ? Optional.of(RepmgrQuery.daemon(connection)) : Optional.empty();
         } catch (SQLException e) {
-            LOG.warn("whether repmgrd runs here is not known: {}", Surveyor.oneLine(e));
+            LOG.warn("Failed to check whether repmgrd is running: {}", Surveyor.oneLine(e));
             return Optional.empty();
         }
     }

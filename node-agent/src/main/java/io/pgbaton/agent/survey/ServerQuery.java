@@ -8,10 +8,10 @@ import java.sql.Statement;
 import java.util.HashMap;
 import java.util.Map;
 
-/// The server's settings, and who streams.
+/// Queries the server's settings and replication connections.
 final class ServerQuery {
 
-    /// Settings that this role may not see have no row.
+    /// Settings that the role may not see are omitted.
     private static final String SETTINGS = """
             SELECT name, setting FROM pg_catalog.pg_settings
              WHERE name IN ('allow_alter_system', 'archive_cleanup_command', 'archive_mode', 'data_checksums',

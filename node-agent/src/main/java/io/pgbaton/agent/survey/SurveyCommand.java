@@ -7,7 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.sql.SQLException;
 
-/// `pgbaton-agent --survey -f repmgr.conf`: prints a [Survey] as JSON.
+/// Implements `pgbaton-agent --survey -f repmgr.conf`, which prints a [Survey] as JSON.
 public final class SurveyCommand {
 
     /// repmgr's ERR_DB_CONN.
@@ -22,10 +22,10 @@ public final class SurveyCommand {
             System.out.println(new String(JsonCodec.write(survey), StandardCharsets.UTF_8));
             return 0;
         } catch (SQLException e) {
-            System.err.println("pgbaton-agent: " + conf.conninfo().host() + " port "
-                    + conf.conninfo().port()
-                    + ": " + Surveyor.oneLine(e) + ": is the server of " + file + " up, and does "
-                    + conf.conninfo().user() + " get in?");
+            System.err.println("pgbaton-agent: Failed to query " + conf.conninfo().host() + " port "
+             + conf.conninfo().port()
+             + ": " + Surveyor.oneLine(e) + ". Check that the server in " + file + " is running and that user "
+             + conf.conninfo().user() + " can connect.");
             return NO_CONNECTION;
         }
     }

@@ -16,7 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Asks the server beside a repmgr.conf, and those of the other nodes; every connection has a deadline.
+/// Inspects the server named by a repmgr.conf and the servers of the other nodes. Every connection has a timeout.
 public final class Surveyor {
 
     private static final Duration DEADLINE = Duration.ofSeconds(5);
@@ -29,8 +29,8 @@ public final class Surveyor {
         this.sessions = new Sessions(conf.get("passfile").map(Path::of));
     }
 
-    /// Fails with a [ConfigProblem] when there is no repmgr here, and with an [SQLException] when the server cannot
-    /// be asked.
+    /// Runs the survey. Throws a [ConfigProblem] if repmgr is not installed, and an [SQLException] if the server
+    /// cannot be queried.
     public static Survey survey(RepmgrFile conf) throws SQLException {
         AdoptionFacts facts = new Surveyor(conf).facts();
         List<Survey.Registered> nodes =
@@ -41,9 +41,9 @@ public final class Surveyor {
     private AdoptionFacts facts() throws SQLException {
         try (Connection own = sessions.openReader(conf.conninfo(), DEADLINE)) {
             if (!RepmgrQuery.isInstalled(own)) {
-                throw new ConfigProblem("database " + conf.conninfo().database() + " of "
-                        + conf.conninfo().host() + " has no extension repmgr: is " + conf.file()
-                        + " the node's repmgr.conf?");
+                throw new ConfigProblem("The repmgr extension is not installed in database " + conf.conninfo().database() + " on "
+                 + conf.conninfo().host() + ". Check that " + conf.file()
+                 + " is this node's repmgr.conf.");
             }
             List<AdoptionFacts.Node> nodes =
                     RepmgrQuery.nodes(own).stream().map(this::visited).toList();
@@ -89,7 +89,7 @@ public final class Surveyor {
         }
     }
 
-    /// Without the driver's advice: what to look at is said beside it.
+    /// Returns the first line of the error without the driver's advice, because callers add their own.
     static String oneLine(SQLException e) {
         String line = String.valueOf(e.getMessage()).lines().findFirst().orElse("no reason given");
         int advice = line.indexOf(". Check that the hostname");

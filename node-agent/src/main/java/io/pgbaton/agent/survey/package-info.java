@@ -1,4 +1,5 @@
-/// Looks at a host where repmgr runs: its settings, its server, the servers of the other nodes. Changes nothing.
+/// Inspects a host managed by repmgr before a migration: its settings, its server and the other nodes' servers.
+/// Changes nothing.
 @NullMarked
 package io.pgbaton.agent.survey;
 

@@ -13,22 +13,23 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// The key of a client certificate. libpq reads every form that OpenSSL writes, the agent's driver PKCS #8 alone.
+/// The private key of a client certificate. libpq reads every OpenSSL format, but the JDBC driver reads only PKCS
+/// #8.
 public record ClientKey(Path file) {
 
     private static final Pattern PEM =
             Pattern.compile("-----BEGIN ([A-Z ]*PRIVATE KEY)-----([^-]*)-----END", Pattern.DOTALL);
     private static final String PKCS_8 = "PRIVATE KEY";
 
-    /// Why the agent cannot use it, and what to do; empty when it can, or cannot look at it.
+    /// Returns why the agent cannot use the key. Empty if it can, or if the file is unreadable.
     public Optional<String> problem() {
         return pem().map(found -> found.group(1))
                 .filter(form -> !form.equals(PKCS_8))
-                .map(form -> file + " is \"" + form + "\", and the agent reads \"" + PKCS_8
-                        + "\": openssl pkcs8 -topk8 -nodes -in " + file + " writes it so");
+                .map(form -> file + " contains \"" + form + "\", but the agent requires \"" + PKCS_8
+                 + "\"; convert it with: openssl pkcs8 -topk8 -nodes -in " + file);
     }
 
-    /// Java's name for its kind; empty for what is no PEM file.
+    /// Returns the JCA name of the key's algorithm, or empty if the file is not PKCS #8 PEM.
     public Optional<String> algorithm() {
         return pem().filter(found -> found.group(1).equals(PKCS_8))
                 .map(found -> Base64.getMimeDecoder().decode(found.group(2)))

@@ -7,7 +7,7 @@ import java.util.HexFormat;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
-/// What the agents of one cluster know and nobody else: it signs what they ask of each other. Never shown.
+/// The shared secret with which the agents of a cluster sign their messages. It is never printed.
 public final class ClusterSecret {
 
     public static final int SHORTEST = 16;
@@ -23,7 +23,7 @@ public final class ClusterSecret {
         return key.length > 0;
     }
 
-    /// HMAC-SHA256 over the parts, each followed by a line feed, in hexadecimal.
+    /// Returns the hexadecimal HMAC-SHA256 of `parts`, each followed by a line feed.
     public String sign(String... parts) {
         try {
             Mac mac = Mac.getInstance(ALGORITHM);
@@ -34,7 +34,7 @@ public final class ClusterSecret {
             }
             return HexFormat.of().formatHex(mac.doFinal());
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException(ALGORITHM + " is part of every Java", e);
+            throw new IllegalStateException(ALGORITHM + " is not available", e);
         }
     }
 

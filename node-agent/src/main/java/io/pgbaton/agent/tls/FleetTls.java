@@ -21,8 +21,8 @@ import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509ExtendedKeyManager;
 import org.jspecify.annotations.Nullable;
 
-/// This agent's certificate, and for whom the one at the other end of a connection speaks. That is judged by what
-/// [#watch] read last: no connection waits for a disk.
+/// Provides this agent's certificate and identifies TLS peers. It uses the credentials last loaded by [#watch], so
+/// no connection waits for the disk.
 public final class FleetTls {
 
     private static final long LOOK_MILLIS = 1_000;
@@ -35,8 +35,8 @@ public final class FleetTls {
         this.trusted = Trusted.by(live.current());
     }
 
-    /// What follows from one state of the folder. `ways` are kept with the connections made by them: those of
-    /// before a certificate was revoked are not used again.
+    /// State derived from one version of the credentials. Socket factories are replaced with it, so that pooled
+    /// connections from before a revocation are not reused.
     private record Trusted(
             Credentials credentials, Map<X509Certificate, Identity> known, Map<NodeId, SSLSocketFactory> ways) {
 
@@ -44,8 +44,9 @@ public final class FleetTls {
             return new Trusted(credentials, new ConcurrentHashMap<>(), new ConcurrentHashMap<>());
         }
 
-        /// A connection may have begun, or a session been resumed, before a certificate was revoked. A node may ask
-        /// for a lease a while longer than its certificate lasts, also where a clock is wrong.
+        /// Validates a certificate on every request, because a connection or TLS session may predate its
+        /// revocation. Node certificates have a grace period after expiry, so that leases survive it and clock
+        /// errors.
         Optional<Identity> identity(X509Certificate shown) {
             Optional<Identity> found = Optional.ofNullable(known.get(shown)).or(() -> judged(shown));
             found.ifPresent(identity -> known.put(shown, identity));
@@ -65,7 +66,7 @@ public final class FleetTls {
         }
     }
 
-    /// Looks for new files for as long as the agent runs.
+    /// Reloads changed credentials until interrupted.
     public void watch() {
         while (!Thread.currentThread().isInterrupted()) {
             Credentials now = live.current();
@@ -76,17 +77,17 @@ public final class FleetTls {
         }
     }
 
-    /// For servers, for as long as the agent runs: each handshake has the certificate of its time.
+    /// Returns a key manager for servers that presents the current certificate at each handshake.
     public X509ExtendedKeyManager keys() {
         return live.keyManager();
     }
 
-    /// With [#keys], and with the fleet's authorities as they are at each handshake.
+    /// Returns a context that uses [#keys] and the CAs that are current at each handshake.
     public SSLContext context() {
         return live.context();
     }
 
-    /// For whom the other side speaks; empty when it showed no certificate, or one that does not count.
+    /// Returns the peer's identity, or empty if it presented no valid certificate.
     public Optional<Identity> identity(@Nullable SSLSession session) {
         if (session == null) {
             return Optional.empty();
@@ -100,15 +101,15 @@ public final class FleetTls {
         }
     }
 
-    /// Connections to the agent of that node of this cluster, wherever it is, and to nobody else: a handshake
-    /// with another one fails.
+    /// Returns a socket factory whose handshakes succeed only with the agent of `node` in this cluster, at any
+    /// address.
     public SSLSocketFactory wayTo(NodeId node) {
         return trusted.ways().computeIfAbsent(node, this::newWay);
     }
 
     private SSLSocketFactory newWay(NodeId node) {
         if (!(live.current().identity() instanceof Identity.Node own)) {
-            throw new IllegalStateException("an agent has the credentials of a node");
+            throw new IllegalStateException("the agent's credentials are not node credentials");
         }
         Identity meant = new Identity.Node(own.fleet(), own.cluster(), node);
         try {
@@ -119,7 +120,7 @@ public final class FleetTls {
                     null);
             return context.getSocketFactory();
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("TLS is part of every Java", e);
+            throw new IllegalStateException("TLS is not available", e);
         }
     }
 }

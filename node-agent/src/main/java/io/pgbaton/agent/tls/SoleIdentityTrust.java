@@ -9,8 +9,8 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
-/// Believes one part of the fleet and no other. Its identity is compared, and not the name of its host: a host
-/// may get another address, and that of another node proves nothing.
+/// Trusts exactly one component of the fleet. It compares identities instead of host names, because addresses can
+/// change or be reused by another node.
 final class SoleIdentityTrust extends X509ExtendedTrustManager {
 
     private final X509ExtendedTrustManager fleet;
@@ -24,8 +24,8 @@ final class SoleIdentityTrust extends X509ExtendedTrustManager {
     private void requireMeant(X509Certificate[] chain) throws CertificateException {
         Optional<Identity> shown = Identity.of(chain[0]);
         if (shown.filter(meant::equals).isEmpty()) {
-            throw new CertificateException("the certificate there is of "
-                    + shown.map(Identity::uri).orElse("no part of a fleet") + ", and " + meant.uri() + " is meant");
+            throw new CertificateException("the peer's certificate belongs to "
+             + shown.map(Identity::uri).orElse("no fleet component") + ", expected " + meant.uri());
         }
     }
 
@@ -67,7 +67,7 @@ final class SoleIdentityTrust extends X509ExtendedTrustManager {
     }
 
     private static CertificateException clientsOnly() {
-        return new CertificateException("this is for clients");
+        return new CertificateException("this trust manager verifies only servers");
     }
 
     @Override

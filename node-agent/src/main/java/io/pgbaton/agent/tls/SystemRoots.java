@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// The certificates that this host trusts, in one file, where its OpenSSL has it.
+/// Locates the host's OpenSSL CA bundle.
 public final class SystemRoots {
 
-    /// What libpq calls them.
+    /// The `sslrootcert` value that selects the bundle in libpq.
     public static final String KEYWORD = "system";
 
     private static final List<String> USUAL = List.of(

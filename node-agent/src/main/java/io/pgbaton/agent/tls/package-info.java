@@ -1,5 +1,4 @@
-/// How this agent proves who it is, and whom it believes: keys and certificates of the fleet and of
-/// PostgreSQL's clients, and the secret that agents of one cluster share.
+/// The agent's credentials and trust: fleet certificates, PostgreSQL client keys and the cluster secret.
 @NullMarked
 package io.pgbaton.agent.tls;
 

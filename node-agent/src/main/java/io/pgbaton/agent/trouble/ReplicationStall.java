@@ -5,11 +5,11 @@ import io.pgbaton.agent.postgres.status.ServerStatus;
 import io.pgbaton.contracts.report.Heartbeat;
 import org.jspecify.annotations.Nullable;
 
-/// Whether a standby that lacks something gets any further. `wal` is where it was when it last moved, `since` when
-/// that was, by the monotonic clock in milliseconds.
+/// Tracks whether a lagging standby is making progress. `wal` is its position when it last advanced, and `since` is
+/// that time in monotonic milliseconds.
 record ReplicationStall(Heartbeat.@Nullable Wal wal, long since) {
 
-    /// Longer than a checkpoint's replay takes to reach its next commit on any sound disk.
+    /// Longer than a healthy disk needs to replay a checkpoint and reach the next commit.
     static final long PATIENCE_MILLIS = 30_000;
 
     static final ReplicationStall NONE = new ReplicationStall(null, 0);

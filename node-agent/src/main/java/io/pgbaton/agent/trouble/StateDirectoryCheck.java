@@ -6,7 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/// Whether the state directory can be written, found out before a lease, a promise or a fence has to be.
+/// Checks that the state directory is writable before a lease, promise or fence depends on it.
 public final class StateDirectoryCheck {
 
     private static final long EVERY_MILLIS = 5_000;
@@ -19,7 +19,7 @@ public final class StateDirectoryCheck {
         this.directory = directory;
     }
 
-    /// What is wrong with it, with what to do. Looks now and then; `nowMillis` is monotonic.
+    /// Returns the problem and its remedy, if any. The result is cached briefly. `nowMillis` is monotonic.
     public Optional<String> look(long nowMillis) {
         if (lookedAt == Long.MIN_VALUE || nowMillis - lookedAt >= EVERY_MILLIS) {
             lookedAt = nowMillis;
@@ -30,14 +30,14 @@ public final class StateDirectoryCheck {
 
     private Optional<String> tried() {
         try {
-            // a file of its own each time: one that is there already has its block on a full disk
+            // Create a new file each time, because an existing file can be overwritten even on a full disk.
             Path probe = directory.resolve("probe");
-            Files.writeString(probe, "can this be written?\n");
+            Files.writeString(probe, "write test\n");
             Files.delete(probe);
             return Optional.empty();
         } catch (IOException e) {
-            return Optional.of("its agent's state_directory " + directory + " cannot be written (" + why(e)
-                    + "): it can be given no lease and can promise nothing; make room, or mend its owner and mode");
+            return Optional.of("Cannot write to the agent's state_directory " + directory + " (" + why(e)
+             + "), so this node cannot hold a lease or promise a term. Free up disk space, or correct the directory's owner and mode.");
         }
     }
 

@@ -7,10 +7,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/// The file systems under a data directory.
+/// Checks the file systems of a data directory.
 public final class StorageCheck {
 
-    /// PostgreSQL writes its log in segments of 16 MiB: without room for one more it stops with a PANIC.
+    /// PostgreSQL stops with a PANIC if there is no space for another 16 MiB WAL segment.
     private static final long SEGMENT = 16L << 20;
 
     private final Path dataDirectory;
@@ -26,12 +26,12 @@ public final class StorageCheck {
             if (data.isReadOnly() || wal.isReadOnly()) {
                 return Optional.of(new Trouble(
                         Reason.READ_ONLY_FILE_SYSTEM,
-                        "the file system of " + dataDirectory + " is mounted read-only: look at the kernel's log, and"
-                                + " remount it once the disk is sound"));
+                        "The file system of " + dataDirectory + " is mounted read-only. Check the kernel log, and"
+                                + " remount it once the disk is healthy."));
             }
             return room(wal.getUsableSpace());
         } catch (IOException e) {
-            return Optional.empty(); // there is no data directory now: the server's state says so
+            return Optional.empty(); // There is no data directory, which the server's state already reports.
         }
     }
 
@@ -39,9 +39,9 @@ public final class StorageCheck {
         return usable < SEGMENT
                 ? Optional.of(new Trouble(
                         Reason.WAL_DISK_FULL,
-                        "pg_wal of " + dataDirectory + " has " + (usable >> 10) + " KiB left, less than one segment of"
-                                + " 16 MiB: make room, or see which replication slot or failing archive_command holds"
-                                + " old segments"))
+                        "pg_wal in " + dataDirectory + " has " + (usable >> 10) + " KiB free, less than one 16 MiB"
+                         + " segment. Free up disk space, or check whether a replication slot or a failing archive_command"
+                         + " is retaining old segments."))
                 : Optional.empty();
     }
 }

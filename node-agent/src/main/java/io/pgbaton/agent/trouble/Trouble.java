@@ -2,5 +2,5 @@ package io.pgbaton.agent.trouble;
 
 import io.pgbaton.contracts.Reason;
 
-/// What is wrong with a server, by its reason code, with the values and what to do, for a person.
+/// A problem with the server: its reason code, and a message with the details and the remedy.
 public record Trouble(Reason reason, String details) {}

@@ -14,8 +14,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
 
-/// Finds the reason behind what was seen: the observation says that a server is down or hangs, this says why, as
-/// far as its host can tell.
+/// Determines the cause of an unhealthy observation from what is known on this host.
 public final class TroubleDetector {
 
     private static final long STORAGE_EVERY_MILLIS = 10_000;
@@ -30,8 +29,16 @@ public final class TroubleDetector {
     private long startingSince = -1;
     private long cancelledSince = -1;
 
-    /// Where causes are found: why the agent was not let in, why others are not, whether these can only read, what
-    /// became of its last write, what the file systems are like, whether the agent can write its own state.
+    /// The sources of causes.
+    ///
+    /// @param refusal why the agent's connection was rejected
+    /// @param shut why connections through `conninfo` fail
+    /// @param readOnly whether transactions are read-only by default
+    /// @param stalled whether the last test write timed out
+    /// @param refused the error of the last test write
+    /// @param unconfirmed the missing synchronous standbys
+    /// @param storage a file system problem
+    /// @param state why the state directory is not writable
     public record Sources(
             Supplier<Optional<StatusProbe.TurnedAway>> refusal,
             Supplier<Optional<StatusProbe.TurnedAway>> shut,
@@ -63,13 +70,13 @@ public final class TroubleDetector {
                 state::look));
     }
 
-    /// The one trouble that matters most now, if any. `nowMillis` is monotonic.
+    /// Returns the most important current problem, if any. `nowMillis` is monotonic.
     public Optional<Trouble> behind(Observation seen, long nowMillis) {
         stall = stall.look(seen, nowMillis);
         startingSince = seen.state() != ServerState.STARTING ? -1 : startingSince < 0 ? nowMillis : startingSince;
         return switch (seen.state()) {
             case NO_DATA, STOPPED, STOPPING, REBUILDING -> Optional.empty();
-            case CRASHED -> storage(true, nowMillis).or(() -> trouble(Reason.SERVER_CRASHED, "its postmaster is gone"));
+            case CRASHED -> storage(true, nowMillis).or(() -> trouble(Reason.SERVER_CRASHED, "The postmaster is not running."));
             case HUNG -> Optional.of(hung(nowMillis));
             case STARTING -> starting(nowMillis);
             case RUNNING -> running(seen, nowMillis);
@@ -81,8 +88,8 @@ public final class TroubleDetector {
                 .orElseGet(() -> sources.stalled().getAsBoolean()
                         ? new Trouble(
                                 Reason.STORAGE_STALLED,
-                                "it answers queries, but its disk has not written a commit within write_timeout")
-                        : new Trouble(Reason.SERVER_HUNG, "its postmaster lives and nothing answers"));
+                                "The server responds to queries, but a commit did not reach the disk within write_timeout.")
+                        : new Trouble(Reason.SERVER_HUNG, "The postmaster is running but does not respond."));
     }
 
     private Optional<Trouble> starting(long nowMillis) {
@@ -91,8 +98,8 @@ public final class TroubleDetector {
                 ? Optional.empty()
                 : trouble(
                         Reason.IN_CRASH_RECOVERY,
-                        "it has been starting or recovering for longer than " + STARTING_MILLIS / 1000
-                                + " s: PostgreSQL's log tells how far it is");
+                        "PostgreSQL has been starting or recovering for more than " + STARTING_MILLIS / 1000
+                                + " s. See the server log for its progress.");
     }
 
     private Optional<Trouble> running(Observation seen, long nowMillis) {
@@ -107,7 +114,7 @@ public final class TroubleDetector {
                 .or(() -> ofStandby(seen, nowMillis));
     }
 
-    /// A query that was cancelled is a busy server's until it goes on.
+    /// Reports canceled queries only if they persist, because a busy server cancels one occasionally.
     private Optional<StatusProbe.TurnedAway> refusal(long nowMillis) {
         Optional<StatusProbe.TurnedAway> refusal = sources.refusal().get();
         boolean cancelled =
@@ -121,37 +128,38 @@ public final class TroubleDetector {
         return full
                 ? new Trouble(
                         Reason.TOO_MANY_CONNECTIONS,
-                        "it lives and has no connection free for its agent (" + away.why()
-                                + "): raise max_connections or superuser_reserved_connections, or see who holds them")
+                        "PostgreSQL is running but has no free connection for the agent (" + away.why()
+                                + "). Raise max_connections or superuser_reserved_connections, or check which clients hold the connections.")
                 : new Trouble(
                         Reason.AGENT_TURNED_AWAY,
-                        "it lives and does not let its agent in (" + away.why() + "): "
+                        "PostgreSQL is running but rejects the agent's connections (" + away.why() + "). To fix this, "
                                 + AccessAdvice.of(away.sqlState(), away.why()));
     }
 
     private static Trouble shut(StatusProbe.TurnedAway away) {
         return new Trouble(
                 Reason.AGENT_TURNED_AWAY,
-                "it lives, and its agent gets in only at the address in postmaster.pid: by conninfo, as all others"
-                        + " come, it is turned away (" + away.why() + "): "
+                "PostgreSQL accepts the agent's connections at the address in postmaster.pid, but connections through conninfo,"
+                        + " which other nodes use, fail (" + away.why() + "). To fix this, "
                         + AccessAdvice.of(away.sqlState(), away.why()));
     }
 
-    /// Most were read replicas before they were promoted. The agent writes all the same, and would not notice.
+    /// Detects a primary that is read-only by default, typically a former read replica. The agent's own writes
+    /// still succeed, so the write probe misses it.
     private Optional<Trouble> readOnly(Observation seen) {
         return seen.runsAs(Role.PRIMARY) && sources.readOnly().getAsBoolean()
                 ? trouble(
                         Reason.WRITE_REFUSED,
-                        "it is primary and refuses its clients' writes, since default_transaction_read_only is on: ALTER"
-                                + " SYSTEM SET default_transaction_read_only = off, and SELECT pg_reload_conf()")
+                        "The primary rejects client writes because default_transaction_read_only is on. Run ALTER"
+                                + " SYSTEM SET default_transaction_read_only = off, then SELECT pg_reload_conf().")
                 : Optional.empty();
     }
 
     private static Trouble unconfirmed(Readiness.Unconfirmed found) {
         return new Trouble(
                 Reason.COMMITS_WAIT_FOR_NOBODY,
-                found.words() + ": bring the standbys back, or put the setting right (pg_stat_replication has the names"
-                        + " that are there)");
+                found.words() + ". Restore the standbys, or correct the setting (pg_stat_replication lists the connected"
+                        + " standbys).");
     }
 
     private Optional<Trouble> ofStandby(Observation seen, long nowMillis) {
@@ -163,27 +171,27 @@ public final class TroubleDetector {
         if (shouldStream && since != null && nowMillis - since / 1_000_000 >= DETACHED_MILLIS) {
             return trouble(
                     Reason.STANDBY_DETACHED,
-                    "its receiver has not streamed for longer than " + DETACHED_MILLIS / 1000
-                            + " s: PostgreSQL's log tells why its upstream does not serve it");
+                    "The standby has not been streaming for more than " + DETACHED_MILLIS / 1000
+                            + " s. See the server log for the reason.");
         }
         String blocked = seen.status().receiver().replayBlockedBy();
         if (seen.status().receiver().settingsTooLow()) {
             return trouble(
                     Reason.REPLICATION_STALLED,
-                    "it replays nothing more: " + blocked
-                            + ". Raise it here and restart it; until then it is chosen last in a failover");
+                    "Replay has stopped: " + blocked
+                            + ". Raise the setting on this standby and restart it. Until then, it is the last choice in a failover.");
         }
         if (stall.isLong(nowMillis) && blocked != null) {
             return trouble(
                     Reason.REPLICATION_STALLED,
-                    "it streams and has replayed nothing for " + ReplicationStall.PATIENCE_MILLIS / 1000 + " s: "
-                            + blocked + ". Until that is over it is chosen last in a failover");
+                    "The standby is streaming but has replayed nothing for " + ReplicationStall.PATIENCE_MILLIS / 1000 + " s: "
+                            + blocked + ". Until replay resumes, it is the last choice in a failover.");
         }
         return stall.isLong(nowMillis)
                 ? trouble(
                         Reason.REPLICATION_STALLED,
-                        "it streams and has come no further for " + ReplicationStall.PATIENCE_MILLIS / 1000
-                                + " s, though it lacks something: is replay paused, or its disk or network stuck?")
+                        "The standby is streaming and lagging, but has made no progress for " + ReplicationStall.PATIENCE_MILLIS / 1000
+                                + " s. Check whether replay is paused, or whether its disk or network has stalled.")
                 : Optional.empty();
     }
 

@@ -1,4 +1,4 @@
-/// Finds out why a server is not well, and says what to do about it.
+/// Determines why a server is unhealthy and suggests a remedy.
 @NullMarked
 package io.pgbaton.agent.trouble;
 

@@ -36,9 +36,9 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
-/// Node 2 of three is primary, loses its server, answers an election, is promoted, and follows another. Records are
-/// written and read as on the bus; nothing is sent, nothing is kept, no server is asked. What only a failover loads and
-/// resolves is there afterwards.
+/// Warms up the failover code by simulating one in memory. Node 2 of 3 is primary, loses its server, responds to an
+/// election, is promoted, and then follows another node. Records are serialized as for Kafka, but nothing is sent
+/// or stored and no server is contacted.
 public final class FailoverWarmUp {
 
     private static final ClusterId CLUSTER = new ClusterId("rehearsal");
@@ -65,7 +65,7 @@ public final class FailoverWarmUp {
                 rules, new LeaseState.Host(host, host, "/rehearsal"), new DurableStanding(host.standing()));
     }
 
-    /// The names of the moves and steps that were asked for, in their order.
+    /// Runs the simulation and returns the names of the moves and steps, in order.
     public static List<String> play(LeaseRules rules) {
         return new FailoverWarmUp(rules).play();
     }
@@ -122,7 +122,7 @@ public final class FailoverWarmUp {
         move(ServerState.RUNNING, Role.STANDBY);
         PromotionStep.Progress progress = PromotionStep.Progress.NONE;
         PromotionStep step = step(command, progress);
-        // it has eight steps
+        // A promotion has eight steps.
         for (int steps = 0; steps < 20 && !(step instanceof PromotionStep.Done); steps++) {
             progress = take(step, progress);
             step = step(command, progress);
@@ -185,7 +185,7 @@ public final class FailoverWarmUp {
         long version = log.view().version();
         read(new Decision.Follow(CLUSTER, version, new Term(3), ME, OTHER));
         Standing fenced = leases.durable().standing();
-        // one that never gave a term up goes on without a way back
+        // A node that was never fenced follows without a rejoin.
         bind(_ -> Standing.NEW.promise(new Term(3)));
         move(ServerState.RUNNING, Role.STANDBY);
         bind(_ -> fenced);

@@ -10,7 +10,7 @@ import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.report.PrimaryPosition;
 import java.util.Optional;
 
-/// The clock and the files of a host that does not exist: time passes when told, and nothing is kept.
+/// A simulated host with a manual clock and storage that discards every write.
 final class MadeUpHost implements HostClock, LeaseStore {
 
     private long now = 1_000_000;

@@ -5,18 +5,18 @@ import io.pgbaton.contracts.json.JsonCodec;
 import io.pgbaton.contracts.report.Heartbeat;
 import java.lang.management.ManagementFactory;
 
-/// What the first heartbeat needs and no configuration changes, made ready on another processor while the main thread
-/// reads settings and keys. An agent that was killed has what is left of its lease for all of it (V2).
+/// Loads what the first heartbeat needs on another thread while the main thread reads the configuration and keys. A
+/// restarted agent has only the rest of its lease to start up (rule V2).
 public final class StartWarmUp {
 
     private StartWarmUp() {}
 
-    /// Returns at once.
+    /// Starts the warm-up in the background.
     public static void begin() {
         Thread.ofPlatform().daemon().name("warm-up").start(() -> {
             JsonCodec.prepareReading(ClusterView.class);
             JsonCodec.prepareWriting(Heartbeat.class);
-            // every client of Kafka registers there, whatever its settings
+            // Every Kafka client registers with the MBean server, whatever its settings.
             ManagementFactory.getPlatformMBeanServer();
         });
     }

@@ -1,4 +1,4 @@
-/// What is done once for nobody, so that its first time for somebody is quick.
+/// Runs time-critical code ahead of need, so that its first real use is fast.
 @NullMarked
 package io.pgbaton.agent.warmup;
 

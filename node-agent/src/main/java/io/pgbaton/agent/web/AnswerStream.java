@@ -10,7 +10,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/// The body of a long answer. Each part waits until the one before is on its way: no more than one is in memory.
+/// Streams a large response body. Each write waits until its chunk is sent, so only one chunk is in memory.
 final class AnswerStream extends OutputStream {
 
     private static final Duration PATIENCE = Duration.ofSeconds(10);
@@ -18,7 +18,7 @@ final class AnswerStream extends OutputStream {
     private final HttpServerResponse response;
     private final Runnable taken;
 
-    /// `taken` is run before each part.
+    /// `beforeWrite` runs before each chunk.
     AnswerStream(HttpServerResponse response, Runnable taken) {
         this.response = response;
         this.taken = taken;
@@ -35,14 +35,14 @@ final class AnswerStream extends OutputStream {
         await(response.write(Buffer.buffer(length).appendBytes(bytes, from, length)), PATIENCE);
     }
 
-    /// From a thread that may wait.
+    /// Waits for a future. Must not be called on the event loop.
     static <T> T await(Future<T> future, Duration patience) throws IOException {
         try {
             return future.toCompletionStage().toCompletableFuture().get(patience.toNanos(), TimeUnit.NANOSECONDS);
         } catch (ExecutionException e) {
             throw e.getCause() instanceof IOException cause ? cause : new IOException(e.getCause());
         } catch (TimeoutException e) {
-            throw new IOException("nothing came of it within " + patience.toMillis() + " ms", e);
+            throw new IOException("timed out after " + patience.toMillis() + " ms", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted", e);

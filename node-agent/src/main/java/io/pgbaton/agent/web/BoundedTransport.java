@@ -7,7 +7,7 @@ import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.vertx.core.impl.transports.JDKTransport;
 import java.util.List;
 
-/// Counts connections where they are accepted: before a handshake has cost anything. Vert.x has no setting for it.
+/// Limits connections when they are accepted, before the cost of a TLS handshake. Vert.x has no setting for this.
 final class BoundedTransport extends JDKTransport {
 
     private final OpenConnections connections;

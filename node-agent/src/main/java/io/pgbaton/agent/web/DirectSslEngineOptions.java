@@ -9,9 +9,8 @@ import java.util.List;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 
-/// A server's TLS by an [SSLContext] that is there already. To build one itself, Netty first reads a sample key by
-/// Bouncy Castle's whole provider: a thousand classes that stay in memory, and most of a second in which the listener
-/// answers nobody.
+/// Configures server TLS from an existing [SSLContext]. To build its own, Netty would load the whole Bouncy Castle
+/// provider, which keeps about 1,000 classes in memory and blocks the listener for almost a second.
 final class DirectSslEngineOptions extends JdkSSLEngineOptions {
 
     private final SSLContext context;

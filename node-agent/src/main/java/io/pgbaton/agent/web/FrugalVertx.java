@@ -7,11 +7,12 @@ import io.vertx.core.impl.VertxBuilder;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/// A Vert.x with one event loop, for an agent that shares its host with the server it serves.
+/// Creates a Vert.x instance with one event loop and little memory, because the agent shares its host with
+/// PostgreSQL.
 final class FrugalVertx {
 
-    /// Read when Netty's and Vert.x's classes are loaded. By default Netty takes four megabytes at a time;
-    /// names of hosts are looked up before, by whoever wants one.
+    /// System properties that Netty and Vert.x read at class loading. By default, Netty allocates 4 MB chunks.
+    /// Callers resolve host names themselves.
     private static final Map<String, String> SETTINGS = Map.of(
             "io.netty.allocator.maxOrder", "3",
             "io.netty.allocator.numDirectArenas", "1",
@@ -36,7 +37,7 @@ final class FrugalVertx {
                 .setWorkerPoolSize(ONE)
                 .setInternalBlockingPoolSize(ONE)
                 .setUseDaemonThread(true)
-                // a host that stood still for a while is no news
+                // Do not warn about blocked threads after the host has stalled.
                 .setBlockedThreadCheckInterval(TimeUnit.DAYS.toMillis(1))
                 .setFileSystemOptions(
                         new FileSystemOptions().setFileCachingEnabled(false).setClassPathResolvingEnabled(false));

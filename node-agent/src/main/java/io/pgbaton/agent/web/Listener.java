@@ -29,13 +29,13 @@ import java.util.TreeMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// One HTTP server, version 1.1. A crowd of slow clients costs it a few megabytes, and no other listener anything.
+/// An HTTP/1.1 server. Many slow clients cost it at most a few megabytes and do not affect other listeners.
 public final class Listener implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Listener.class);
     private static final EveryMinute FAILURE = new EveryMinute();
 
-    /// With TLS each may take a tenth of a megabyte of a heap of 48.
+    /// A TLS connection can take 100 kB of the 48 MB heap.
     private static final int MOST_CONNECTIONS = 64;
 
     private static final int MOST_HEADER_BYTES = 8_192;
@@ -45,7 +45,7 @@ public final class Listener implements AutoCloseable {
     private static final long LOOK_MILLIS = 500;
 
     private static final Duration TO_START = Duration.ofSeconds(30);
-    /// The agent before this one lets go of the port a moment after it said so.
+    /// The previous agent releases the port shortly after the handover.
     private static final Duration TO_BE_FREE = Duration.ofSeconds(2);
     private static final Duration TO_CLOSE = Duration.ofSeconds(1);
 
@@ -55,8 +55,8 @@ public final class Listener implements AutoCloseable {
     private final WebSite site;
     private final HttpServer server;
 
-    /// Who may connect. With `tls` a certificate is asked for; when it is `proven`, nobody gets in without one
-    /// of the fleet.
+    /// With `tls`, the server requests a client certificate. With `requireClientCertificate`, it rejects clients
+    /// without a fleet certificate.
     public record Access(Optional<FleetTls> tls, boolean proven) {}
 
     private Listener(InetSocketAddress place, Access access, WebSite site) throws IOException {
@@ -71,7 +71,7 @@ public final class Listener implements AutoCloseable {
         vertx.setPeriodic(LOOK_MILLIS, _ -> connections.closeOverdue(System.nanoTime()));
     }
 
-    /// `place` is an address of this host; its port may be 0 for any that is free.
+    /// Starts a listener on a local address. Port 0 selects any free port.
     public static Listener start(InetSocketAddress place, Access access, WebSite site) throws IOException {
         if (place.isUnresolved()) {
             throw new IOException("no such host");
@@ -132,7 +132,7 @@ public final class Listener implements AutoCloseable {
         });
         request.endHandler(_ -> {
             if (body.length() > MOST_BODY_BYTES) {
-                send(request, WebAnswer.text(413, "at most " + MOST_BODY_BYTES + " bytes are expected\n"));
+                send(request, WebAnswer.text(413, "the request body must not exceed " + MOST_BODY_BYTES + " bytes\n"));
             } else {
                 answer(request, body.toString(StandardCharsets.UTF_8));
             }
@@ -161,9 +161,9 @@ public final class Listener implements AutoCloseable {
             return site.answer(asked);
         } catch (IOException | RuntimeException e) {
             if (FAILURE.isDue()) {
-                LOG.warn("{} {} cannot be answered: {}", asked.method(), asked.path(), e.toString());
+                LOG.warn("Failed to handle {} {}: {}", asked.method(), asked.path(), e.toString());
             }
-            return WebAnswer.text(500, "this page cannot be made at the moment\n");
+            return WebAnswer.text(500, "internal server error\n");
         }
     }
 
@@ -189,7 +189,7 @@ public final class Listener implements AutoCloseable {
             }
             connections.answered(channel);
         } catch (IOException | IllegalStateException e) {
-            // who waits for the rest is told by the end of the connection
+            // Closing the connection tells the client that the response is incomplete.
             var _ = channel.close();
         }
     }
@@ -198,13 +198,13 @@ public final class Listener implements AutoCloseable {
         return ((ConnectionBase) request.connection()).channel();
     }
 
-    /// The port is free soon after.
+    /// Stops the listener. The port is released shortly afterwards.
     @Override
     public void close() {
         try {
             AnswerStream.await(server.close(), TO_CLOSE);
         } catch (IOException e) {
-            LOG.debug("port {}: {}", port(), e.getMessage());
+            LOG.debug("Failed to close the listener on port {}: {}", port(), e.getMessage());
         }
         vertx.close();
     }

@@ -8,20 +8,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/// The connections to one listener: never more than `most`, and none for longer than it is of use. When there
-/// is no room, the one that has been still for longest makes it, those first that have never asked anything: a
-/// crowd that begins requests and ends none keeps itself out, and nobody else.
+/// Limits the number and lifetime of a listener's connections. At the limit, it closes the connection that has been
+/// idle longest, preferring those that never completed a request. Clients that open requests without finishing them
+/// therefore displace only each other.
 final class OpenConnections {
 
-    /// For a handshake and the first request.
+    /// Covers the handshake and the first request.
     private static final Duration TO_ASK = Duration.ofSeconds(10);
-    /// For an answer and its way, or the next part of a long one.
+    /// Covers sending a response, or one chunk of a large one.
     private static final Duration TO_ANSWER = Duration.ofSeconds(10);
-    /// Until the next request.
+    /// The time allowed between requests.
     private static final Duration TO_ASK_AGAIN = Duration.ofSeconds(15);
 
     private final int most;
-    /// Until when each may stay, in `System.nanoTime()`; the one that was still for longest is first.
+    /// The deadline of each connection in `System.nanoTime()`, longest idle first.
     private final Map<Channel, Long> strangers = new LinkedHashMap<>();
 
     private final Map<Channel, Long> heard = new LinkedHashMap<>();
@@ -31,7 +31,7 @@ final class OpenConnections {
         this.most = most;
     }
 
-    /// Whether this one may stay. Those that were told to go are still here for a moment.
+    /// Registers a new connection, or returns false to reject it. Evicted connections stay open briefly.
     synchronized boolean admits(Channel newcomer) {
         boolean room = strangers.size() + heard.size() < most || makeRoom(strangers) || makeRoom(heard);
         if (!room || open >= 2 * most) {
@@ -46,7 +46,7 @@ final class OpenConnections {
     private static boolean makeRoom(Map<Channel, Long> among) {
         for (Iterator<Channel> each = among.keySet().iterator(); each.hasNext(); ) {
             Channel channel = each.next();
-            // one that is not registered yet cannot be closed
+            // A channel cannot be closed before it is registered.
             if (channel.isRegistered()) {
                 each.remove();
                 var _ = channel.close();
@@ -62,7 +62,7 @@ final class OpenConnections {
         heard.remove(channel);
     }
 
-    /// A request is here, or another part of its answer is taken.
+    /// Called when a request arrives and for each chunk of its response.
     void asked(Channel channel) {
         stays(channel, TO_ANSWER);
     }
@@ -81,7 +81,8 @@ final class OpenConnections {
         return System.nanoTime() + time.toNanos();
     }
 
-    /// `now` is of `System.nanoTime()`. All of them at once: one that is closed leaves the maps at that moment.
+    /// Closes connections whose deadline is before `now` (`System.nanoTime()`). They are collected first, because
+    /// closing one modifies the maps.
     synchronized void closeOverdue(long now) {
         List<Channel> overdue = Stream.of(strangers, heard)
                 .flatMap(some -> some.entrySet().stream())

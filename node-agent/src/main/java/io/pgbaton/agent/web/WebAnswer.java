@@ -7,7 +7,7 @@ import java.io.OutputStream;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// What is answered; `HEAD` and `OPTIONS` get the status alone.
+/// An HTTP response. The body is omitted for `HEAD` and `OPTIONS`.
 public record WebAnswer(int status, Map<String, String> headers, Body body) {
 
     private static final String TYPE = "Content-Type";
@@ -20,10 +20,10 @@ public record WebAnswer(int status, Map<String, String> headers, Body body) {
 
     public record Whole(Buffer bytes) implements Body {}
 
-    /// What need not fit into memory. Only a request that [WebSite#waits] gets such an answer.
+    /// A body that need not fit into memory. Allowed only if [WebSite#waits] is true for the request.
     public record Streamed(long length, Source source) implements Body {}
 
-    /// Writes exactly as much as was promised.
+    /// Writes exactly the declared number of bytes.
     public interface Source {
         void writeTo(OutputStream out) throws IOException;
     }

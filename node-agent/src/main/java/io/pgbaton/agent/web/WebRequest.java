@@ -7,11 +7,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// A request that has come whole.
+/// A fully received HTTP request.
 ///
-/// @param query what stands behind the `?`, as it was sent; empty without one
-/// @param headers by their names in whatever case
-/// @param caller for whom the other side's certificate speaks; empty when it showed none that counts
+/// @param query the raw query string, or an empty string
+/// @param headers the headers, with case-insensitive names
+/// @param caller the identity in the client certificate; empty without a valid one
 public record WebRequest(
         String method, String path, String query, Map<String, String> headers, String body, Optional<Identity> caller) {
 
@@ -19,7 +19,7 @@ public record WebRequest(
         return Optional.ofNullable(headers.get(name));
     }
 
-    /// Of the query.
+    /// Returns a decoded query parameter.
     public Optional<String> parameter(String name) {
         return Stream.of(query.split("&", -1))
                 .filter(pair -> pair.startsWith(name + "="))

@@ -2,13 +2,12 @@ package io.pgbaton.agent.web;
 
 import java.io.IOException;
 
-/// What one [Listener] answers.
+/// Handles the requests of one [Listener].
 public interface WebSite {
 
-    /// Whether the answer to this may have to wait: for a disk, a lock or another host. Then it gets a thread
-    /// of its own, and holds up no other.
+    /// Whether handling the request may block on a disk, a lock or another host. If so, it runs on its own thread.
     boolean waits(WebRequest request);
 
-    /// Whoever asked gets status 500 when this throws.
+    /// Handles a request. An exception results in status 500.
     WebAnswer answer(WebRequest request) throws IOException;
 }

@@ -1,4 +1,4 @@
-/// HTTP servers that anybody may reach: bounded in connections, sizes and time, and each with a thread of its own.
+/// A small HTTP server for untrusted clients, with limits on connections, sizes and time.
 @NullMarked
 package io.pgbaton.agent.web;
 

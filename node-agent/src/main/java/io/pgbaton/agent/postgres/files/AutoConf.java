@@ -12,9 +12,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// `postgresql.auto.conf`, changed as text while the server is down; `ALTER SYSTEM` does it while it is up.
-/// Read after `postgresql.conf`, it wins. Tools and people write into it, too, in any encoding: what is not
-/// changed stays byte for byte as it was.
+/// Edits `postgresql.auto.conf` while the server is down; a running server uses `ALTER SYSTEM`. The file takes
+/// precedence over `postgresql.conf`. Other tools also write to it, in any encoding, so unchanged lines are
+/// preserved byte for byte.
 public final class AutoConf {
 
     private final Path file;
@@ -23,7 +23,7 @@ public final class AutoConf {
         this.file = file;
     }
 
-    /// The last value counts, as for PostgreSQL; empty also when the file cannot be read.
+    /// Returns the last value of the setting, as PostgreSQL does. Empty if it is not set or the file is unreadable.
     public Optional<String> get(String name) {
         try {
             Optional<String> found = Optional.empty();
@@ -38,11 +38,11 @@ public final class AutoConf {
         }
     }
 
-    /// A value with a line break would begin a setting of its own: nothing is written then.
+    /// Sets values. Writes nothing if a value contains a line break, which would inject another setting.
     public void set(Map<String, String> settings) throws IOException {
         for (Map.Entry<String, String> setting : settings.entrySet()) {
             if (setting.getValue().chars().anyMatch(c -> c == '\n' || c == '\r' || c == 0)) {
-                throw new IOException(setting.getKey() + " cannot be set to a text with line breaks");
+                throw new IOException(setting.getKey() + " cannot be set to a value that contains line breaks");
             }
         }
         List<String> kept = new ArrayList<>(lines().stream()
@@ -52,17 +52,17 @@ public final class AutoConf {
         replace(kept);
     }
 
-    /// Without a line of its own the setting is what `postgresql.conf` says.
+    /// Removes the setting, so that the value in `postgresql.conf` applies.
     public void forget(String name) throws IOException {
         replace(lines().stream().filter(line -> !nameOf(line).equals(name)).toList());
     }
 
-    /// For a literal of SQL.
+    /// Escapes a value for an SQL string literal.
     public static String escaped(String value) {
         return value.replace("'", "''");
     }
 
-    /// In this file a backslash escapes, too.
+    /// Escapes a value for this file, where a backslash is also an escape character.
     private static String inFile(String value) {
         return value.replace("\\", "\\\\").replace("'", "''");
     }
@@ -71,7 +71,7 @@ public final class AutoConf {
         DurableFiles.replace(file, (String.join("\n", lines) + "\n").getBytes(StandardCharsets.ISO_8859_1));
     }
 
-    /// A character for each byte.
+    /// Reads the file with one character per byte.
     private List<String> lines() throws IOException {
         try {
             return Files.readAllLines(file, StandardCharsets.ISO_8859_1);
@@ -88,7 +88,7 @@ public final class AutoConf {
         return new String(bytes.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
     }
 
-    /// In lower case, as PostgreSQL compares names; empty for a comment.
+    /// Returns the setting's name in lower case, or an empty string for a comment.
     private static String nameOf(String line) {
         int from = 0;
         while (from < line.length() && isBlank(line.charAt(from))) {
@@ -113,7 +113,7 @@ public final class AutoConf {
         return c == ' ' || c == '\t' || c == '\r';
     }
 
-    /// The equals sign may lack, and what needs no quotes may be without.
+    /// Parses the value. The equals sign is optional, and so are quotes around simple values.
     private static String valueOf(String line) {
         int at = 0;
         while (at < line.length() && isBlank(line.charAt(at))) {

@@ -10,15 +10,15 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/// The first fields of `global/pg_control`, which have stood at the same places since PostgreSQL 9.3. Read
-/// directly, not through `pg_controldata`: it is asked for in the milliseconds after a crash.
+/// The first fields of `global/pg_control`, whose offsets have been stable since PostgreSQL 9.3. The file is read
+/// directly because `pg_controldata` is too slow right after a crash.
 public record ControlFile(SystemId systemId, DbState state, Timeline timeline) {
 
     private static final int STATE_AT = 16;
     private static final int TIMELINE_AT = 48;
     private static final int ENOUGH = 56;
 
-    /// PostgreSQL's own word for where it was when it last wrote the file, in its order.
+    /// PostgreSQL's `DBState`, in the same order.
     public enum DbState {
         STARTUP,
         SHUTDOWNED,
@@ -32,7 +32,7 @@ public record ControlFile(SystemId systemId, DbState state, Timeline timeline) {
             return this == SHUTDOWNED || this == SHUTDOWNED_IN_RECOVERY;
         }
 
-        /// What the server was under this state.
+        /// Returns the role that this state implies.
         public Role role() {
             return switch (this) {
                 case SHUTDOWNED_IN_RECOVERY, IN_ARCHIVE_RECOVERY -> Role.STANDBY;
@@ -41,12 +41,12 @@ public record ControlFile(SystemId systemId, DbState state, Timeline timeline) {
         }
     }
 
-    /// Empty when there is no such file, or it is being written.
+    /// Reads the control file. Empty if it is missing or being written.
     static Optional<ControlFile> read(Path dataDirectory) {
         ByteBuffer bytes = ByteBuffer.allocate(ENOUGH).order(ByteOrder.nativeOrder());
         try (FileChannel channel = FileChannel.open(dataDirectory.resolve("global/pg_control"))) {
             while (bytes.hasRemaining() && channel.read(bytes) >= 0) {
-                // a short read goes on
+                // Continue after a short read.
             }
         } catch (IOException e) {
             return Optional.empty();

@@ -34,7 +34,7 @@ public final class DataDirectory {
         return path;
     }
 
-    /// Missing or empty: a base backup may fill it.
+    /// Whether the directory is missing or empty, so that a base backup can fill it.
     public boolean isEmpty() {
         if (!Files.exists(path)) {
             return true;
@@ -50,7 +50,7 @@ public final class DataDirectory {
         return Files.isRegularFile(path.resolve("PG_VERSION"));
     }
 
-    /// PostgreSQL's major version that it is for; empty without a server.
+    /// Returns the major version in `PG_VERSION`, if there is one.
     public Optional<Integer> majorVersion() {
         try {
             return Optional.of(
@@ -64,7 +64,7 @@ public final class DataDirectory {
         return ControlFile.read(path);
     }
 
-    /// Rule L5: whoever starts this directory starts a standby. Repeating it costs one look.
+    /// Creates `standby.signal` if it is missing, so that any start is a standby start (rule L5).
     public void keepStandbySignal() throws IOException {
         Path signal = path.resolve("standby.signal");
         if (!Files.exists(signal, LinkOption.NOFOLLOW_LINKS)) {
@@ -72,9 +72,12 @@ public final class DataDirectory {
         }
     }
 
-    /// What `postmaster.pid` says: the pid, the port (0 before it is known), the directory of its socket, the
-    /// first address it listens at (both empty for none), and the status in its eighth line (`starting`, `ready`,
-    /// `standby`, `stopping`).
+    /// The content of `postmaster.pid`.
+    ///
+    /// @param port 0 until it is known
+    /// @param socketDirectory empty if there is none
+    /// @param address the first listen address, or empty
+    /// @param status `starting`, `ready`, `standby` or `stopping`
     public record Postmaster(long pid, int port, String socketDirectory, String address, String status) {}
 
     public Optional<Postmaster> postmaster() {
@@ -101,8 +104,8 @@ public final class DataDirectory {
         return new AutoConf(path.resolve("postgresql.auto.conf"));
     }
 
-    /// Not one segment is left: no start, and so no rewind, can ever succeed. A log on a file system of its own
-    /// that is not mounted looks the same through its link, so that one does not count.
+    /// Whether `pg_wal` has no segments, so that neither a start nor a rewind can succeed. False if `pg_wal` is a
+    /// symbolic link, because an unmounted file system would look the same.
     public boolean logIsGone() {
         if (!hasServer() || !Files.isDirectory(wal(), LinkOption.NOFOLLOW_LINKS)) {
             return false;
@@ -115,8 +118,8 @@ public final class DataDirectory {
         }
     }
 
-    /// The highest timeline there is a history file of, or that the control file names: a server that starts
-    /// follows it. Empty when neither can be read.
+    /// Returns the highest timeline in the history files and the control file, which a starting server follows.
+    /// Empty if neither can be read.
     public Optional<Timeline> highestTimeline() {
         Optional<Timeline> named = control().map(ControlFile::timeline);
         try (Stream<Path> files = Files.list(wal())) {
@@ -127,13 +130,13 @@ public final class DataDirectory {
         }
     }
 
-    /// The same of a server that has run here; empty for a base backup that was never started, whose control file
-    /// says what another server was.
+    /// Like [#highestTimeline], but empty for a base backup that was never started, whose control file describes
+    /// another server.
     public Optional<Timeline> timelineLeftBehind() {
         return Files.exists(path.resolve("backup_label")) ? Optional.empty() : highestTimeline();
     }
 
-    /// The history of `timeline` as it lies here: without a file, one that says nothing of earlier timelines.
+    /// Reads the history of `timeline`. Without a history file, the result has no ancestors.
     public TimelineHistory history(Timeline timeline) throws IOException {
         try {
             return TimelineHistory.parse(timeline, Files.readString(wal().resolve(historyFile(timeline))));
@@ -142,7 +145,7 @@ public final class DataDirectory {
         }
     }
 
-    /// How many segments wait for `archive_command`; empty when that cannot be seen.
+    /// Returns the number of segments waiting for `archive_command`, if it can be determined.
     public Optional<Long> archiveReady() {
         try (Stream<Path> files = Files.list(wal().resolve("archive_status"))) {
             return Optional.of(
@@ -153,7 +156,7 @@ public final class DataDirectory {
         }
     }
 
-    /// What is left on the file system of `pg_wal`, in bytes; as much as can be when that cannot be seen.
+    /// Returns the free bytes on the file system of `pg_wal`, or `Long.MAX_VALUE` if unknown.
     public long walBytesFree() {
         try {
             return Files.getFileStore(wal()).getUsableSpace();
@@ -162,7 +165,7 @@ public final class DataDirectory {
         }
     }
 
-    /// The file systems that it lies on; none when they cannot be seen.
+    /// Returns the file systems of the data directory and `pg_wal`, or an empty list on error.
     public List<ServerVitals.Volume> volumes() {
         try {
             FileStore data = Files.getFileStore(path);
@@ -176,7 +179,7 @@ public final class DataDirectory {
         }
     }
 
-    /// The timeline that a file in `pg_wal` is the history of; empty for any other file.
+    /// Returns the timeline of a history file, or empty for any other file.
     static Optional<Timeline> timelineOf(Path file) {
         Matcher name = HISTORY.matcher(file.getFileName().toString());
         return name.matches() ? Optional.of(new Timeline(Long.parseLong(name.group(1), 16))) : Optional.empty();

@@ -20,24 +20,23 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The node's own files below its data directory: configuration with all it includes, certificates and keys,
-/// links. They are set aside in the state directory before a rewind or a clone, which bring the other server's,
-/// and put back after it; an agent that is killed in between finds them there. Server logs are not among them.
+/// Preserves the node-specific files in the data directory: configuration with its includes, certificates, keys and
+/// links, but not server logs. They are saved in the state directory before a rewind or clone overwrites them and
+/// restored afterwards, even if the agent is killed in between.
 public final class PreservedFiles {
 
     private static final Logger LOG = LoggerFactory.getLogger(PreservedFiles.class);
 
-    /// Configuration, keys and lists of passwords are not more together, in bytes.
+    /// A generous limit for configuration, keys and password files.
     private static final long MOST = 256L << 20;
 
-    /// What else is in the state directory needs room, too: promises and lease.
+    /// Space left free in the state directory for promises and the lease.
     private static final long RESERVE = 64L << 20;
 
-    /// Logs of servers, whatever wrote them, and core dumps.
+    /// Log files and core dumps.
     private static final Pattern LEFT_BEHIND = Pattern.compile("core(\\.[0-9]+)?|logfile|.*\\.log");
 
-    /// What PostgreSQL makes and reads itself; all that begins with `pg_` is, too, but for
-    /// configuration.
+    /// Entries that belong to PostgreSQL. So do all entries that start with `pg_`, except configuration files.
     private static final Set<String> POSTGRES = Set.of(
             "PG_VERSION",
             "base",
@@ -56,7 +55,7 @@ public final class PreservedFiles {
             "promote",
             "lost+found");
 
-    /// `pg_hba.conf`, and what it or `postgresql.conf` includes.
+    /// `pg_hba.conf`, `pg_ident.conf` and included configuration files.
     private static final Pattern OWN_ALL_THE_SAME = Pattern.compile("pg_(hba|ident)[._-].*|pg_.*\\.conf");
 
     private final Path data;
@@ -67,8 +66,8 @@ public final class PreservedFiles {
         this.kept = stateDirectory.resolve("own-files");
     }
 
-    /// Why they cannot be set aside, in one line: an archive or dumps are among them. Known before anything is stopped
-    /// or replaced; empty when they can.
+    /// Returns why the files cannot be saved, typically because they include an archive or dumps. Call this before
+    /// stopping or replacing anything.
     public Optional<String> obstacle() {
         if (!areToBeKept()) {
             return Optional.empty();
@@ -86,24 +85,24 @@ public final class PreservedFiles {
                             .max(Map.Entry.comparingByValue())
                             .map(largest -> tooMuch(all, largest.getKey(), largest.getValue(), free));
         } catch (IOException e) {
-            return Optional.of("what is this node's own below " + data + " cannot be read: " + e);
+            return Optional.of("cannot read the node-specific files in " + data + ": " + e);
         }
     }
 
     private String tooMuch(long all, Path largest, long size, long free) {
         String most = all > MOST
-                ? "at most " + (MOST >> 20) + " MB of it can be set aside"
-                : "state_directory has room for " + (Math.max(0, free) >> 20) + " MB";
-        return "a rewind or a clone would delete what is this node's own below " + data + ", " + (all >> 20)
-                + " MB, and " + most + ": move " + largest + " (" + (size >> 20) + " MB) out of the data directory";
+                ? "at most " + (MOST >> 20) + " MB can be preserved"
+                : "state_directory has only " + (Math.max(0, free) >> 20) + " MB available";
+        return "a rewind or clone would delete " + (all >> 20) + " MB of node-specific files in " + data
+         + ", and " + most + "; move " + largest + " (" + (size >> 20) + " MB) out of the data directory";
     }
 
-    /// What was set aside and not put back yet is the older truth.
+    /// Files that were saved and not restored yet must not be overwritten.
     private boolean areToBeKept() {
         return !Files.isDirectory(kept) && Files.isRegularFile(data.resolve("PG_VERSION"));
     }
 
-    /// Sets them aside.
+    /// Saves the files in the state directory.
     public void keep() throws IOException {
         if (!areToBeKept()) {
             return;
@@ -128,7 +127,8 @@ public final class PreservedFiles {
                 .toList();
     }
 
-    /// Where the server wrote its log last, by its own word: `stderr logs/postgresql-Mon.log`.
+    /// Returns the current server log locations from `current_logfiles`, whose lines look like `stderr
+    /// logs/postgresql-Mon.log`.
     private Set<Path> logs() throws IOException {
         Path current = data.resolve("current_logfiles");
         return Files.isRegularFile(current)
@@ -149,17 +149,17 @@ public final class PreservedFiles {
                 }
             }
         } catch (AccessDeniedException e) {
-            LOG.debug("{} cannot be read, and will not be kept", e.getFile());
+            LOG.debug("Cannot read {}; it will not be preserved", e.getFile());
         }
         return size;
     }
 
-    /// What the server's user may not read was of no use to the server either.
+    /// Skips unreadable files, which PostgreSQL could not use either.
     private static void keep(Path entry, Path to) throws IOException {
         try {
             copy(entry, to);
         } catch (AccessDeniedException e) {
-            LOG.warn("{} cannot be read, and is not kept", e.getFile());
+            LOG.warn("Cannot read {}; it is not preserved", e.getFile());
         }
     }
 
@@ -167,7 +167,7 @@ public final class PreservedFiles {
         return Files.isDirectory(kept);
     }
 
-    /// Into `directory`, in place of what the other server had under the same names.
+    /// Restores the files into `directory`, replacing entries with the same names.
     public void putInto(Path directory) throws IOException {
         if (!areKept()) {
             return;
@@ -179,7 +179,7 @@ public final class PreservedFiles {
         }
     }
 
-    /// They are where they belong.
+    /// Deletes the saved files after they have been restored.
     public void forget() throws IOException {
         Path done = kept.resolveSibling("own-files.done");
         delete(done);
@@ -194,7 +194,7 @@ public final class PreservedFiles {
         return OWN_ALL_THE_SAME.matcher(name).matches() || !postgres;
     }
 
-    /// With permissions and times; a link as a link.
+    /// Copies a tree with its permissions and timestamps, without following links.
     private static void copy(Path from, Path to) throws IOException {
         for (Path file : walk(from)) {
             if (!isLeftBehind(file)) {
@@ -207,7 +207,7 @@ public final class PreservedFiles {
         }
     }
 
-    /// So are sockets and the like.
+    /// Excludes log files, core dumps and special files such as sockets.
     private static boolean isLeftBehind(Path file) {
         if (Files.isSymbolicLink(file) || Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS)) {
             return false;

@@ -1,4 +1,4 @@
-/// The files of a data directory, `pg_wal` excepted.
+/// Reads and writes the files of a data directory.
 @NullMarked
 package io.pgbaton.agent.postgres.files;
 

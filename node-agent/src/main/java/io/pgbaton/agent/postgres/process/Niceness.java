@@ -6,16 +6,16 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The guard may have started this agent ahead of the server's processes. What the agent runs beside it copies or
-/// rewinds a data directory, and goes no faster than the server.
+/// Resets the scheduling priority of child processes. The guard may run the agent at a higher priority than
+/// PostgreSQL, which clones and rewinds must not inherit.
 public final class Niceness {
 
-    /// In proc(5)'s list it is the 19th; this many come between it and the program's name.
+    /// The nice value is field 19 in proc(5), which is this index after the command name.
     private static final int FIELD_AFTER_NAME = 16;
 
     private Niceness() {}
 
-    /// `command`, run with the niceness of 0 when this process has a lower one.
+    /// Wraps `command` so that it runs with a nice value of 0 if this process has a lower one.
     public static List<String> usual(List<String> command) {
         return usual(own(), command);
     }
@@ -37,7 +37,7 @@ public final class Niceness {
         }
     }
 
-    /// `stat` is the line of `/proc/PID/stat`.
+    /// Extracts the nice value from the content of `/proc/PID/stat`.
     static int in(String stat) {
         String afterName = stat.substring(stat.lastIndexOf(')') + 2);
         return Integer.parseInt(afterName.split(" ", -1)[FIELD_AFTER_NAME]);

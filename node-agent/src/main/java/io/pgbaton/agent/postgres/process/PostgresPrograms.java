@@ -21,7 +21,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// PostgreSQL's command-line programs, each with a deadline.
+/// Runs PostgreSQL's command-line programs with a timeout.
 public final class PostgresPrograms implements ServerStarter {
 
     private static final Pattern VERSION = Pattern.compile("\\(PostgreSQL\\) (\\d{1,4})");
@@ -41,21 +41,22 @@ public final class PostgresPrograms implements ServerStarter {
         this.environment = environment;
     }
 
-    /// Where nobody says which, those of the version that the server in `directory` has when they are called: a
-    /// newer one that is installed beside it cannot start it.
+    /// Unless `binaries` is set, uses the programs that match the data directory's version at the time of each
+    /// call, because a newer version cannot start it.
     public static PostgresPrograms of(
             Optional<Path> binaries, DataDirectory directory, Map<String, String> environment) {
         return new PostgresPrograms(() -> binaries.or(() -> installed(directory.majorVersion())), environment);
     }
 
-    /// The same, with `value` in the environment of each: unlike a command it is its user's alone to read.
+    /// Returns a copy with an extra environment variable. Unlike a command line, the environment is not visible to
+    /// other users.
     public PostgresPrograms with(String variable, String value) {
         Map<String, String> more = new HashMap<>(environment);
         more.put(variable, value);
         return new PostgresPrograms(binaries, more);
     }
 
-    /// How a program ended: its exit status and the last lines it wrote.
+    /// A program's exit status and the last lines of its output.
     public record Ended(int status, String output) {
         public boolean well() {
             return status == 0;
@@ -74,7 +75,7 @@ public final class PostgresPrograms implements ServerStarter {
         return run(command, patience, _ -> {});
     }
 
-    /// `command` with its program's place in front.
+    /// Returns `command` with the program's full path.
     public List<String> found(List<String> command) {
         List<String> full = new ArrayList<>(command);
         full.set(
@@ -85,21 +86,22 @@ public final class PostgresPrograms implements ServerStarter {
         return full;
     }
 
-    /// Theirs; 0 when they do not say.
+    /// Returns the major version of the programs, or 0 if it is unknown.
     public int majorVersion() {
         Matcher version = VERSION.matcher(
                 run(List.of("pg_ctl", "--version"), VERSION_PATIENCE).output());
         return version.find() ? Integer.parseInt(version.group(1)) : 0;
     }
 
-    /// What every program gets beside this process's own environment.
+    /// Returns the variables that are added to each program's environment.
     public Map<String, String> environment() {
         Map<String, String> all = new HashMap<>(environment);
         all.put("LC_ALL", "C");
         return all;
     }
 
-    /// Runs to the end, handing on each line as it comes; a carriage return ends a line too, for progress reports.
+    /// Runs a program and passes each output line to `eachLine`. A carriage return also ends a line, for progress
+    /// reports.
     public Ended run(List<String> command, Duration patience, Consumer<String> eachLine) {
         List<String> full = found(command);
         ProcessBuilder builder = new ProcessBuilder(Niceness.usual(full)).redirectErrorStream(true);
@@ -113,20 +115,20 @@ public final class PostgresPrograms implements ServerStarter {
             if (!ended) {
                 process.destroyForcibly();
             }
-            // a daemon may hold the pipe open: what has come by now is enough
+            // A daemon may keep the pipe open, so do not wait for the end of the output.
             reader.join(Duration.ofMillis(500));
             return ended
                     ? new Ended(process.exitValue(), tail.text())
-                    : new Ended(-1, tail.text() + "\nnot finished within " + patience.toSeconds() + " s");
+                    : new Ended(-1, tail.text() + "\ntimed out after " + patience.toSeconds() + " s");
         } catch (IOException e) {
-            return new Ended(-1, full.getFirst() + " cannot be run: " + e.getMessage());
+            return new Ended(-1, "cannot run " + full.getFirst() + ": " + e.getMessage());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return new Ended(-1, "interrupted");
         }
     }
 
-    /// The server programs where Debian puts them, when `PATH` has none.
+    /// Finds the programs in Debian's location if they are not on `PATH`.
     private static Optional<Path> installed(Optional<Integer> major) {
         boolean onPath = Stream.of(System.getenv().getOrDefault("PATH", "").split(":"))
                 .anyMatch(directory -> Files.isExecutable(Path.of(directory, "pg_ctl")));
@@ -136,7 +138,7 @@ public final class PostgresPrograms implements ServerStarter {
         return among(DEBIAN, major);
     }
 
-    /// Those of `major`, else the newest.
+    /// Returns the programs of version `major`, or else the newest.
     static Optional<Path> among(Path installed, Optional<Integer> major) {
         try (Stream<Path> versions = Files.list(installed)) {
             return versions.filter(version -> Files.isExecutable(version.resolve("bin/pg_ctl")))
@@ -176,7 +178,7 @@ public final class PostgresPrograms implements ServerStarter {
                     }
                 }
             } catch (IOException e) {
-                take("output ended: " + e.getMessage());
+                take("failed to read the output: " + e.getMessage());
             }
             if (!line.isEmpty()) {
                 take(line.toString());

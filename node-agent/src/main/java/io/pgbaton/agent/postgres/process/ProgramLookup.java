@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Programs that are not PostgreSQL's own: where `PATH` has them, and not in `pg_bindir`.
+/// Finds third-party programs on `PATH`. `pg_bindir` does not apply to them.
 public final class ProgramLookup {
 
     private ProgramLookup() {}
@@ -20,7 +20,7 @@ public final class ProgramLookup {
                 .findFirst();
     }
 
-    /// `command` with its program's place in front.
+    /// Returns `command` with the program's full path.
     public static List<String> found(List<String> command) {
         List<String> full = new ArrayList<>(command);
         find(command.getFirst()).ifPresent(place -> full.set(0, place.toString()));

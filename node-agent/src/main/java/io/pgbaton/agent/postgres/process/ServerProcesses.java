@@ -13,12 +13,11 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// The processes of one data directory, found by their working directory: a dead postmaster leaves backends that
-/// can still commit, and no pid file names them.
+/// Finds the processes of one data directory by their working directory. A dead postmaster can leave backends that
+/// still commit, and no pid file lists them.
 ///
-/// A directory that is renamed, replaced or unmounted takes its server along, which runs on and writes. So the
-/// postmaster that was seen last counts as this directory's for as long as it lives, with all who work beside
-/// it.
+/// A server keeps running and writing when its directory is renamed, replaced or unmounted. The last known
+/// postmaster and its processes therefore belong to this directory for as long as they live.
 public final class ServerProcesses {
 
     private static final Path PROC = Path.of("/proc");
@@ -26,14 +25,14 @@ public final class ServerProcesses {
     private final DataDirectory directory;
     private volatile @Nullable Seen seen;
 
-    /// The handle knows when the process began: its pid may be given to another server later.
+    /// The process handle includes the start time, which protects against pid reuse.
     private record Seen(ProcessHandle process, DataDirectory.Postmaster named) {}
 
     public ServerProcesses(DataDirectory directory) {
         this.directory = directory;
     }
 
-    /// The postmaster, when its pid file names a living process of this directory.
+    /// Returns the postmaster if the pid file names a live process of this directory.
     public Optional<DataDirectory.Postmaster> postmaster() {
         Optional<DataDirectory.Postmaster> found = directory.postmaster().filter(named -> isHere(named.pid()));
         if (found.isPresent()) {
@@ -55,18 +54,18 @@ public final class ServerProcesses {
         }
     }
 
-    /// The postmaster seen last when it lives and works elsewhere now.
+    /// Returns the last known postmaster if it is alive but its working directory has moved.
     private Optional<Seen> takenAway() {
         Seen last = seen;
         if (last == null || !last.process().isAlive() || isHere(last.named().pid())) {
             return Optional.empty();
         }
         Path process = PROC.resolve(Long.toString(last.named().pid()));
-        // one that is about to end has no place any more
+        // An exiting process has no working directory.
         return isServer(process) && placeOf(process) != null ? Optional.of(last) : Optional.empty();
     }
 
-    /// Where that one works, by device and inode: its directory may have any name now, or none.
+    /// Returns the device and inode of a relocated postmaster's directory, which may have been renamed or deleted.
     private @Nullable Object elsewhere() {
         return takenAway()
                 .map(last -> placeOf(PROC.resolve(Long.toString(last.named().pid()))))
@@ -78,11 +77,11 @@ public final class ServerProcesses {
             return Files.readAttributes(process.resolve("cwd"), BasicFileAttributes.class)
                     .fileKey();
         } catch (IOException e) {
-            return null; // gone meanwhile, or somebody else's
+            return null; // The process has exited or belongs to another user.
         }
     }
 
-    /// Whether the process of this number is one of this data directory's.
+    /// Whether the process belongs to this data directory.
     public boolean isOne(long pid) {
         return isHere(pid) || worksAt(elsewhere(), PROC.resolve(Long.toString(pid)));
     }
@@ -95,7 +94,7 @@ public final class ServerProcesses {
         try {
             return belongsHere(PROC.resolve(Long.toString(pid)), realPath());
         } catch (IOException e) {
-            return false; // the directory itself is gone
+            return false; // The directory does not exist.
         }
     }
 
@@ -103,15 +102,16 @@ public final class ServerProcesses {
         return !pids(elsewhere()).isEmpty();
     }
 
-    /// Stopped by a signal: it takes no new connection, whatever the open ones answer.
+    /// Whether the process is suspended by a signal. A suspended postmaster accepts no connections, although open
+    /// ones still work.
     public boolean isSuspended(long pid) {
         return stateOf(PROC.resolve(Long.toString(pid))) == 'T';
     }
 
-    /// Kills all at once and waits until none is left. False when some outlived `patience`.
+    /// Kills all processes and waits for them to exit. Returns false on timeout.
     public boolean kill(Duration patience) {
         long deadline = System.nanoTime() + patience.toNanos();
-        // its postmaster, by which it is found, may be the first to go
+        // Look this up first, because it depends on the postmaster, which may exit first.
         Object elsewhere = elsewhere();
         List<Long> left = pids(elsewhere);
         while (!left.isEmpty()) {
@@ -125,9 +125,8 @@ public final class ServerProcesses {
         return true;
     }
 
-    /// A killed postmaster that its parent has not reaped still has a pid: PostgreSQL takes that for a running
-    /// server and refuses to start, by `postmaster.pid` and by the socket's lock file. False when it outlasts
-    /// `patience`.
+    /// Waits until a killed postmaster has been reaped. While the zombie exists, `postmaster.pid` and the socket
+    /// lock file make PostgreSQL refuse to start. Returns false on timeout.
     public boolean awaitReaped(Duration patience) {
         return Pause.until(() -> directory.postmaster().filter(this::isZombie).isEmpty(), patience, 20);
     }
@@ -139,7 +138,7 @@ public final class ServerProcesses {
 
     private List<Long> pids(@Nullable Object elsewhere) {
         List<Long> pids = new ArrayList<>();
-        // a disk that answers with an error is no proof that nobody works there
+        // An I/O error does not prove that no process uses the directory.
         boolean exists = !Files.notExists(directory.path());
         if (!exists && elsewhere == null) {
             return pids;
@@ -153,7 +152,7 @@ public final class ServerProcesses {
             }
         } catch (IOException e) {
             throw new IllegalStateException(
-                    "the processes of " + directory.path() + " cannot be listed: " + e.getMessage());
+                    "cannot list the processes of " + directory.path() + ": " + e.getMessage());
         }
         return pids;
     }
@@ -163,7 +162,7 @@ public final class ServerProcesses {
             Path workingDirectory = Files.readSymbolicLink(process.resolve("cwd"));
             return workingDirectory.equals(here) && isServer(process);
         } catch (IOException e) {
-            return false; // gone meanwhile, or somebody else's
+            return false; // The process has exited or belongs to another user.
         }
     }
 
@@ -179,7 +178,7 @@ public final class ServerProcesses {
         return directory.path().toRealPath();
     }
 
-    /// The letter behind the command's name in `/proc/PID/stat`; a zombie is dead, its parent only has not looked.
+    /// Returns the state letter from `/proc/PID/stat`, or `Z` (zombie) if the process is gone.
     private static char stateOf(Path process) {
         try {
             String stat = Files.readString(process.resolve("stat"));

@@ -3,9 +3,9 @@ package io.pgbaton.agent.postgres.process;
 import java.time.Duration;
 import java.util.List;
 
-/// Whose child the server becomes: the agent's ([PostgresPrograms]), or the guard's.
+/// Runs the command that starts the server, as a child of either the agent ([PostgresPrograms]) or the guard.
 public interface ServerStarter {
 
-    /// Runs `command` to its end, at most for `patience`.
+    /// Runs `command` and waits up to `timeout` for it to exit.
     PostgresPrograms.Ended run(List<String> command, Duration patience);
 }

@@ -3,12 +3,12 @@ package io.pgbaton.agent.postgres.process;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Splits an option string as a shell would: blanks separate, quotes hold together.
+/// Splits an option string into words as a shell would, at whitespace outside quotes.
 public final class ShellWords {
 
     private ShellWords() {}
 
-    /// What `pg_ctl`'s options hand on to the server: the words of each `-o`.
+    /// Returns the server options that `pg_ctl` passes on with `-o`.
     public static List<String> serverOptions(String ctlOptions) {
         List<String> words = split(ctlOptions);
         List<String> options = new ArrayList<>();
@@ -26,12 +26,12 @@ public final class ShellWords {
         return options;
     }
 
-    /// One word for a shell, whatever is in it.
+    /// Quotes a string as a single shell word.
     public static String quoted(String word) {
         return "'" + word.replace("'", "'\\''") + "'";
     }
 
-    /// The words of `options`, without their quotes. A quote that is not closed is an ordinary character.
+    /// Splits `options` and removes the quotes. An unmatched quote is an ordinary character.
     public static List<String> split(String options) {
         List<String> words = new ArrayList<>();
         StringBuilder word = new StringBuilder();

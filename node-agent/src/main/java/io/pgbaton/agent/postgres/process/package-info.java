@@ -1,4 +1,4 @@
-/// The processes of the server, and PostgreSQL's programs, each with a deadline.
+/// Finds and kills the server's processes, and runs PostgreSQL's programs with timeouts.
 @NullMarked
 package io.pgbaton.agent.postgres.process;
 

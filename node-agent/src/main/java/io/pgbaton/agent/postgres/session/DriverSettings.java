@@ -11,12 +11,12 @@ import java.util.Optional;
 import java.util.Properties;
 import org.postgresql.PGProperty;
 
-/// What libpq's keywords are for the driver of the agent's own connections. Those that it has no word for are
-/// refused where agent.conf is read.
+/// Translates libpq keywords into JDBC driver properties. Unsupported keywords are rejected when agent.conf is
+/// read.
 final class DriverSettings {
 
-    /// The driver takes host, port and database from the properties then: no text of anybody's becomes part of an
-    /// address that is taken apart again.
+    /// With this URL, the driver takes host, port and database from the properties, so no external text is parsed
+    /// as a URL.
     static final String URL = "jdbc:postgresql:///";
 
     private static final Map<String, PGProperty> NAMES = Map.ofEntries(
@@ -60,7 +60,7 @@ final class DriverSettings {
         return "verify-full".equals(PGProperty.SSL_MODE.getOrDefault(properties));
     }
 
-    /// The driver wants to be told of which kind it is, and has another name for the one that nobody names.
+    /// Sets the client key. Unlike libpq, the driver needs the key algorithm and has a different default file name.
     private static void key(Conninfo server, Properties properties) throws SQLException {
         Optional<ClientKey> key =
                 server.get("sslkey").map(Path::of).map(ClientKey::new).or(() -> usualKey(server));
@@ -87,8 +87,8 @@ final class DriverSettings {
         return SystemRoots.file()
                 .map(Path::toString)
                 .orElseThrow(() -> new SQLException(
-                        "sslrootcert=system: this host has no file of trusted certificates where one is looked for:"
-                                + " name it in the agent's SSL_CERT_FILE",
+                        "sslrootcert=system: no CA bundle was found in the standard locations;"
+                                + " set SSL_CERT_FILE in the agent's environment",
                         CANNOT_CONNECT));
     }
 }

@@ -22,8 +22,8 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.PGConnection;
 
-/// The server beside the agent: found by `postmaster.pid` first, which needs no name service and no certificate, then
-/// by `conninfo`. Who answers is the server only when the process behind the session is one of its postmaster's.
+/// Connects to the local server, first at the address in `postmaster.pid`, which needs no DNS or certificate, and
+/// then through `conninfo`. A connection is accepted only if its backend process belongs to the local server.
 public final class LocalSessions {
 
     private final Conninfo conninfo;
@@ -37,8 +37,8 @@ public final class LocalSessions {
         this.sessions = sessions;
     }
 
-    /// Over the way that was good last, else over the first that lets the agent in. When none does, what is thrown
-    /// says why of each, and a silence of the server itself goes before all else.
+    /// Tries the last working route first, then the others. If all fail, the exception lists each reason, except
+    /// that a timeout of the server itself is thrown immediately.
     public Connection connect(Duration deadline) throws SQLException {
         List<Refused> refused = new ArrayList<>();
         for (ServerRoute route : routes()) {
@@ -56,7 +56,7 @@ public final class LocalSessions {
         throw together(refused);
     }
 
-    /// Over `conninfo` alone, as everybody else comes, and only to read.
+    /// Opens a read-only session through `conninfo`, as other nodes connect.
     public Connection connectAsOthers(Duration deadline) throws SQLException {
         resolve(conninfo.host(), deadline);
         return proven(sessions.openReader(conninfo, deadline), ServerRoute.of(conninfo));
@@ -103,13 +103,13 @@ public final class LocalSessions {
         }
         DataDirectory.Postmaster own = processes
                 .postmaster()
-                .orElseThrow(() -> new SQLException("the server ended while it was connected to", "08006"));
-        throw new NotThisServer(route.place() + " is another server: the one beside this agent listens on port "
-                + own.port() + ", says postmaster.pid");
+                .orElseThrow(() -> new SQLException("the server exited during the connection attempt", "08006"));
+        throw new NotThisServer(route.place() + " is a different server; according to postmaster.pid, the local server listens on port "
+         + own.port());
     }
 
-    /// The server itself has said what there is to say, or says nothing: no other way changes that. Who may log in is
-    /// decided for each way by itself.
+    /// Whether another route cannot help, because the server itself failed or did not respond. Authentication
+    /// failures depend on the route and are not final.
     private static boolean isFinal(ServerRoute route, SQLException e) {
         return switch (SessionFailure.of(e)) {
             case TIMED_OUT -> route.local();
@@ -132,25 +132,25 @@ public final class LocalSessions {
                 .map(one -> one.route().place() + ": " + SessionFailure.words(one.why()))
                 .distinct()
                 .reduce((first, next) -> first + "; " + next)
-                .orElse("no way");
+                .orElse("no route to the server");
         return new SQLException(words, SessionFailure.sqlState(cause), cause);
     }
 
-    /// The name service may take longer than anybody waits.
+    /// Resolves a host name with a timeout, which the resolver itself lacks.
     private static void resolve(String host, Duration deadline) throws SQLException {
         FutureTask<InetAddress> asked = new FutureTask<>(() -> InetAddress.getByName(host));
         Thread.ofPlatform().daemon().name("resolve").start(asked);
         try {
             asked.get(deadline.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException | TimeoutException e) {
-            throw new SQLException("no connection", "08001", new UnknownHostException(host));
+            throw new SQLException("connection failed", "08001", new UnknownHostException(host));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new SQLException("interrupted", "08001", e);
         }
     }
 
-    /// Whether the postmaster answers at all, over its socket file, or at its port where there is none.
+    /// Pings the postmaster over its Unix socket, or over TCP if there is none.
     public Ping.Answer ping(Duration patience) {
         Optional<DataDirectory.Postmaster> found = processes.postmaster();
         if (found.isEmpty()) {

@@ -8,8 +8,8 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Where the server of another node listens. The bus says so, and whoever can write there may say anything: of what
-/// a node publishes host and port count, and how to log in there is this node's own matter ([Conninfo#at]).
+/// Extracts the address of another node's server from the view. Data from Kafka is untrusted, so only host and port
+/// are used; credentials come from this node's configuration ([Conninfo#at]).
 public final class MemberAddress {
 
     private static final Logger LOG = LoggerFactory.getLogger(MemberAddress.class);
@@ -17,7 +17,7 @@ public final class MemberAddress {
 
     private MemberAddress() {}
 
-    /// Host and port; empty for a witness, and for a record that has none, which is said once a minute.
+    /// Returns the host and port. Empty for a witness, and for an invalid address, which is logged once a minute.
     public static Optional<Conninfo> of(ClusterView.Member member) {
         if (member.profile().kind() == NodeProfile.Kind.WITNESS) {
             return Optional.empty();
@@ -25,8 +25,8 @@ public final class MemberAddress {
         Optional<Conninfo> place = parsed(member.profile().address().conninfo()).flatMap(Conninfo::place);
         if (place.isEmpty() && REFUSAL.isDue()) {
             LOG.warn(
-                    "nothing connects to the server of node {}: what the bus says of it has no usable host and port;"
-                            + " see conninfo in the agent.conf of that node, and who else writes to the bus",
+                    "Cannot connect to the server of node {}: its address in Kafka has no valid host and port."
+                            + " Check conninfo in that node's agent.conf, and which clients can write to Kafka.",
                     member.node());
         }
         return place;

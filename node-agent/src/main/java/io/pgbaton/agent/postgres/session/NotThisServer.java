@@ -2,7 +2,7 @@ package io.pgbaton.agent.postgres.session;
 
 import java.sql.SQLException;
 
-/// Somebody let the agent in who is not the server beside it.
+/// Thrown when a connection reaches a server other than the local one.
 public final class NotThisServer extends SQLException {
 
     private static final long serialVersionUID = 1L;

@@ -12,7 +12,8 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// PostgreSQL's password file: `host:port:database:user:password` a line, `*` for any, a backslash escapes a colon.
+/// Reads a PostgreSQL password file. Each line is `host:port:database:user:password`, `*` matches anything, and a
+/// backslash escapes a colon.
 final class Passfile {
 
     private static final Logger LOG = LoggerFactory.getLogger(Passfile.class);
@@ -20,7 +21,7 @@ final class Passfile {
 
     private Passfile() {}
 
-    /// The password of the first line that fits, as libpq chooses it.
+    /// Returns the password of the first matching line, as libpq does.
     static Optional<String> lookUp(Path file, Conninfo server, String database) {
         List<String> wanted = List.of(server.nameOfHost(), Integer.toString(server.port()), database, server.user());
         return linesOf(file).stream()
@@ -39,7 +40,7 @@ final class Passfile {
             if (FileModes.isOpenTo(file, FileModes.GROUP_AND_OTHERS)) {
                 if (OPEN.isDue()) {
                     LOG.warn(
-                            "passfile {} is ignored, since others than its owner may use it: chmod 0600 {}",
+                            "Ignoring passfile {} because it has group or world access. Run: chmod 0600 {}",
                             file,
                             file);
                 }

@@ -15,34 +15,34 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/// Asks a postmaster whether it lives, as libpq's `PQping` does: whoever answers a startup packet, with whatever
-/// answer, does. No login is finished.
+/// Tests whether a postmaster is alive, like libpq's `PQping`. Any response to a startup packet counts; the login
+/// is never completed.
 public final class Ping {
 
     private static final int PROTOCOL_3_0 = 3 << 16;
     private static final int ANSWER_BYTES = 9;
 
-    /// What came back.
+    /// The result of a ping.
     public enum Answer {
-        /// It refused, or asks for a password that it checks itself: such a login ends at once.
+        /// The server rejected the connection or requested a password that it verifies itself, so a login is quick.
         LIVES,
-        /// It asks for what it checks with somebody else (LDAP, RADIUS, PAM, Kerberos): a login waits for that one.
+        /// The server uses external authentication (LDAP, RADIUS, PAM or Kerberos), which can delay a login.
         ASKS_OTHERS,
-        /// Nothing listens there.
+        /// Nothing is listening at the address.
         NOBODY,
         SILENT
     }
 
     private Ping() {}
 
-    /// At `address`, a socket in the file system or a port, within `patience`.
+    /// Pings a Unix socket or TCP address.
     static Answer at(SocketAddress address, List<String> startup, Duration patience) {
         FutureTask<Answer> asked = new FutureTask<>(() -> ask(address, startup));
         Thread thread = Thread.ofPlatform().daemon().name("ping").start(asked);
         try {
             return asked.get(patience.toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {
-            // closes the channel it waits on
+            // The interrupt closes the channel.
             thread.interrupt();
             return Answer.SILENT;
         } catch (ExecutionException e) {
@@ -61,14 +61,14 @@ public final class Ping {
             channel.write(ByteBuffer.wrap(packet(startup)));
             ByteBuffer answer = ByteBuffer.allocate(ANSWER_BYTES);
             while (answer.hasRemaining() && channel.read(answer) >= 0) {
-                // on
+                // Continue after a short read.
             }
             answer.flip();
             return meaning(answer);
         }
     }
 
-    /// An `R` carries its length and the way to authenticate.
+    /// An `R` message contains its length and the authentication method.
     private static Answer meaning(ByteBuffer answer) {
         if (!answer.hasRemaining()) {
             return Answer.SILENT;
@@ -77,7 +77,7 @@ public final class Ping {
         return asks && OTHERS.contains(answer.getInt(5)) ? Answer.ASKS_OTHERS : Answer.LIVES;
     }
 
-    /// A password in clear text, Kerberos in its two forms.
+    /// Cleartext password, GSSAPI and SSPI.
     private static final List<Integer> OTHERS = List.of(3, 7, 9);
 
     private static byte[] packet(List<String> startup) throws IOException {

@@ -9,12 +9,12 @@ import java.net.NetworkInterface;
 import java.util.List;
 import java.util.Optional;
 
-/// One way to the server beside the agent. `local` is where `postmaster.pid` says that it listens: an address of this
-/// host, found without asking anybody.
+/// One route to the local server. `local` means an address of this host taken from `postmaster.pid`, which needs no
+/// lookup.
 record ServerRoute(Conninfo server, boolean local) {
 
-    /// Who answers there is proven to be the server by its process, so its certificate need not prove it, which may
-    /// have expired or name another host.
+    /// Skips certificate verification, because the backend's pid identifies the server and its certificate may be
+    /// expired or issued for another host name.
     private static ServerRoute to(String address, int port, Conninfo conninfo) {
         boolean mustEncrypt = conninfo.get("sslmode")
                         .filter(mode -> mode.equals("require") || mode.startsWith("verify"))
@@ -34,7 +34,7 @@ record ServerRoute(Conninfo server, boolean local) {
         return new ServerRoute(conninfo, false);
     }
 
-    /// Empty when `postmaster.pid` names no address of this host.
+    /// Returns the route in `postmaster.pid`, or empty if it names no address of this host.
     static Optional<ServerRoute> to(DataDirectory.Postmaster postmaster, Conninfo conninfo) {
         return postmaster.port() == 0
                 ? Optional.empty()
@@ -49,7 +49,8 @@ record ServerRoute(Conninfo server, boolean local) {
         };
     }
 
-    /// An address in digits, so that nobody is asked for a name; one that moved to another host leads away.
+    /// Accepts only numeric addresses, to avoid DNS, and only those assigned to this host, because an address may
+    /// have moved.
     private static boolean isOfThisHost(String address) {
         boolean digits = !address.isEmpty() && address.chars().allMatch(c -> c == '.' || c == ':' || isHex(c));
         try {

@@ -9,15 +9,15 @@ import java.util.Arrays;
 import java.util.stream.Stream;
 import org.postgresql.util.PSQLException;
 
-/// What a failed session says about the server at its other end: judged by what happened, not by a list of codes.
+/// Classifies a failed session by what happened on the connection, not by error code.
 public enum SessionFailure {
-    /// Something there answered and said no: an SQL error of whatever class, a login or a TLS handshake that failed, a
-    /// file of the client's that cannot be read. Whoever answers lives.
+    /// The server responded, so it is alive: any SQL error, a failed login or TLS handshake, or an unreadable
+    /// client file.
     ANSWERED,
-    /// No server was reached, or the connection broke: the name does not resolve, nothing listens there, the socket
-    /// was reset. It says nothing about a server that listens elsewhere.
+    /// No server was reached or the connection broke: the name does not resolve, nothing is listening, or the
+    /// socket was reset. The server may be listening elsewhere.
     UNREACHED,
-    /// Nothing came in time.
+    /// No response arrived in time.
     TIMED_OUT;
 
     public static SessionFailure of(SQLException failed) {
@@ -41,13 +41,13 @@ public enum SessionFailure {
                 || cause instanceof EOFException;
     }
 
-    /// The words of each cause, outermost first, without repeating what the one before said already.
+    /// Returns the exception and its causes, outermost first.
     static Stream<Throwable> causes(Throwable failed) {
         return Stream.iterate(failed, cause -> cause != null, Throwable::getCause)
                 .limit(10);
     }
 
-    /// One line for a person: what failed and, where the driver hides it, why.
+    /// Returns a one-line description, including the root cause that the driver hides.
     public static String words(SQLException failed) {
         String first = firstLine(String.valueOf(failed.getMessage()));
         String last = causes(failed)
@@ -69,7 +69,7 @@ public enum SessionFailure {
         return Arrays.stream(String.valueOf(message).split("\n", 2)).findFirst().orElse("");
     }
 
-    /// The code of the innermost SQL error, empty without one.
+    /// Returns the SQLSTATE of the innermost SQL error, or an empty string.
     public static String sqlState(SQLException failed) {
         return causes(failed)
                 .filter(SQLException.class::isInstance)

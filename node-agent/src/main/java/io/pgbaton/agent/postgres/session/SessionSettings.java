@@ -8,9 +8,9 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// What every session of pgbaton sets for itself, in the startup packet: there it goes before what `ALTER ROLE` and
-/// `ALTER DATABASE` set, which can then neither end the session nor change what it sees. `SINCE_17` and `SINCE_14` know
-/// settings that older servers refuse.
+/// The settings of every agent session. They are sent in the startup packet, where they take precedence over `ALTER
+/// ROLE` and `ALTER DATABASE`, so those cannot terminate the session or change its results. `SINCE_17` and
+/// `SINCE_14` include settings that older servers reject.
 public enum SessionSettings {
     SINCE_17(List.of("transaction_timeout=0", "idle_session_timeout=0")),
     SINCE_14(List.of("idle_session_timeout=0")),
@@ -18,7 +18,7 @@ public enum SessionSettings {
 
     private static final String WRITES = "default_transaction_read_only=off";
 
-    /// `role=none` is "whoever logged in". Nothing the agent writes waits for a standby.
+    /// `role=none` selects the login role. The agent's writes never wait for a standby.
     private static final List<String> ALWAYS = List.of(
             "statement_timeout=0",
             "lock_timeout=0",
@@ -49,19 +49,19 @@ public enum SessionSettings {
     private static final String UNKNOWN_SETTING = "42704";
     private static final String OPTIONS = "options";
 
-    /// Blanks between them.
+    /// Separated by spaces.
     private final String more;
 
     SessionSettings(List<String> more) {
         this.more = String.join(" ", more);
     }
 
-    /// `server` with these settings in its `options`, after those that stand there already.
+    /// Returns `server` with these settings appended to its `options`.
     public Conninfo in(Conninfo server) {
         return in(server, _ -> true);
     }
 
-    /// The same for a session that is to see whether clients can write.
+    /// Like [#in], but leaves `default_transaction_read_only` as clients see it.
     public Conninfo inReader(Conninfo server) {
         return in(server, setting -> !setting.equals(WRITES));
     }
@@ -75,12 +75,12 @@ public enum SessionSettings {
         return server.with(OPTIONS, own + ours);
     }
 
-    /// What a server of this major version knows.
+    /// Returns the settings that a major version supports.
     public static SessionSettings of(int major) {
         return major >= 17 ? SINCE_17 : major >= 14 ? SINCE_14 : SINCE_13;
     }
 
-    /// What to try after a server did not know one of these; empty when the refusal means something else.
+    /// Returns the settings to retry with if the server rejected an unknown setting, or empty for any other error.
     public Optional<SessionSettings> older(SQLException refusal) {
         boolean unknown = UNKNOWN_SETTING.equals(refusal.getSQLState());
         return unknown ? older() : Optional.empty();

@@ -13,8 +13,7 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.function.BiFunction;
 
-/// Opens connections, each with a deadline on everything it does, and with settings of its own
-/// ([SessionSettings]).
+/// Opens connections with timeouts and the agent's [SessionSettings].
 public final class Sessions {
 
     private static final int NEWEST = Integer.MAX_VALUE;
@@ -24,7 +23,8 @@ public final class Sessions {
     private final Optional<Path> configured;
     private volatile SessionSettings settings;
 
-    /// The servers are of the version of the data directory here, if there is one; else that shows.
+    /// Assumes that servers have the version of the local data directory. Without one, the version is detected on
+    /// connecting.
     public static Sessions of(AgentConfig config) {
         int major = new DataDirectory(config.server().dataDirectory())
                 .majorVersion()
@@ -41,7 +41,7 @@ public final class Sessions {
         this.configured = configured;
     }
 
-    /// What this node is told counts before what another one says of itself, as in `primary_conninfo`.
+    /// The configured password file takes precedence over the one in `server`, as in `primary_conninfo`.
     private Path passfileFor(Conninfo server) {
         return configured
                 .or(() -> server.get("passfile").map(Path::of))
@@ -49,22 +49,23 @@ public final class Sessions {
                 .orElseGet(() -> Path.of(System.getProperty("user.home", "/"), ".pgpass"));
     }
 
-    /// `deadline` bounds connecting and each answer; it is counted in whole seconds, at least one.
+    /// Opens a connection. `timeout` applies to connecting and to each response, and is rounded up to whole
+    /// seconds.
     public Connection open(Conninfo server, Duration deadline) throws SQLException {
         return connect(server, properties(server, server.database(), deadline), SessionSettings::in);
     }
 
-    /// One that only reads, and finds `default_transaction_read_only` as a client does.
+    /// Opens a session for reading that sees `default_transaction_read_only` as a client does.
     public Connection openReader(Conninfo server, Duration deadline) throws SQLException {
         return connect(server, properties(server, server.database(), deadline), SessionSettings::inReader);
     }
 
-    /// What the servers that were reached know, to hand on to PostgreSQL's own programs.
+    /// Returns the settings that the servers accepted, for passing to PostgreSQL's programs.
     public SessionSettings settings() {
         return settings;
     }
 
-    /// A physical replication connection: it takes replication commands, not SQL.
+    /// Opens a physical replication connection, which accepts replication commands instead of SQL.
     public Connection openReplication(Conninfo server, Duration deadline) throws SQLException {
         Properties properties = properties(server, "replication", deadline);
         properties.setProperty("replication", "true");
@@ -76,7 +77,7 @@ public final class Sessions {
     private Connection connect(
             Conninfo server, Properties properties, BiFunction<SessionSettings, Conninfo, Conninfo> begun)
             throws SQLException {
-        // not at the start, where a restarted agent has its lease to renew first
+        // Not done at startup, where a restarted agent must renew its lease first.
         SaltedPasswords.keep();
         SessionSettings tried = settings;
         while (true) {
@@ -91,19 +92,19 @@ public final class Sessions {
         }
     }
 
-    /// The driver's own word for it names its property, or leaves out what to do.
+    /// Replaces driver errors that name JDBC properties or give no remedy.
     private static SQLException explained(Conninfo server, SQLException e) {
         if (String.valueOf(e.getMessage()).contains("does not support SSL")) {
             return new SQLException(
-                    "the server has no TLS, and gets no login without it: give it a certificate"
-                            + " (pgbaton node enrol --postgres), or ask for less (peer_sslmode of agent.conf for the"
-                            + " others' servers, sslmode of conninfo for this node's own)",
+                    "the server does not support TLS, which is required; give it a certificate"
+                            + " (pgbaton node enrol --postgres), or relax peer_sslmode in agent.conf (for other nodes)"
+                            + " or sslmode in conninfo (for this node)",
                     REJECTED,
                     e);
         }
         if (String.valueOf(e.getMessage()).contains(UnrevokedServer.class.getName())) {
             return new SQLException(
-                    "the certificate there names another host than " + server.host() + ", or is revoked",
+                    "the server certificate does not match host " + server.host() + " or is revoked",
                     e.getSQLState(),
                     e);
         }
@@ -111,8 +112,8 @@ public final class Sessions {
                 && String.valueOf(e.getMessage()).contains("requireAuth");
         return method
                 ? new SQLException(
-                        "the server asks for a password in a way that gives it away (not scram-sha-256): it gets none;"
-                                + " see require_auth of conninfo",
+                        "the server requested an authentication method other than scram-sha-256, which would expose the password;"
+                                + " see require_auth in conninfo",
                         NO_LOGIN)
                 : e;
     }
@@ -131,7 +132,7 @@ public final class Sessions {
         return properties;
     }
 
-    /// A password file names hosts as people do, also where the address is known.
+    /// Password files match on the host name, even if the address is known.
     private static Conninfo asNamed(Conninfo server) {
         return server.get("host").isPresent() ? server.without("hostaddr") : server;
     }

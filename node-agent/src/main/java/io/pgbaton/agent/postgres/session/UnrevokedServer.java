@@ -10,11 +10,11 @@ import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 import org.postgresql.ssl.PGjdbcHostnameVerifier;
 
-/// libpq's `sslcrl` for the agent's own connections: a server whose certificate names it, and was not revoked. The
-/// driver has no word for it, and makes one of these for each connection.
+/// Implements libpq's `sslcrl`, which the JDBC driver lacks: verifies the host name and rejects a revoked
+/// certificate. The driver creates one instance per connection.
 public final class UnrevokedServer implements HostnameVerifier {
 
-    /// Which file has the lists. One that is not there has nothing on it, as with libpq.
+    /// The property that names the CRL file. As with libpq, a missing file revokes nothing.
     static final String LISTS = "pgbaton.sslcrl";
 
     private final Path lists;

@@ -1,5 +1,4 @@
-/// Connections to PostgreSQL servers: the ways to the one beside this agent, what each session sets, and what a
-/// failed one says.
+/// Connections to PostgreSQL: routes to the local server, session settings and the classification of failures.
 @NullMarked
 package io.pgbaton.agent.postgres.session;
 

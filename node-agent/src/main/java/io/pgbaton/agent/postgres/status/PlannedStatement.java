@@ -6,23 +6,23 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import org.postgresql.PGStatement;
 
-/// A question without parameters that an election asks. The server keeps its plan from the first time on: making one
-/// of so many system views takes 10 ms each time, and 40 ms in a young session, which the answer does not.
+/// Prepares the queries used during an election on the server, so that their plans are cached. Planning over this
+/// many system views takes 10 ms, or 40 ms in a new session, far longer than execution.
 public final class PlannedStatement {
 
-    /// The first time reads system catalogs, the second runs the kept plan for the first time.
+    /// The first run loads the system catalogs, and the second runs the cached plan.
     private static final int REHEARSALS = 2;
 
     private PlannedStatement() {}
 
-    /// The driver otherwise has a statement planned anew until it has run five times.
+    /// Prepares a server-side statement immediately. By default, the driver does so only after five executions.
     public static PreparedStatement prepare(Connection connection, String sql) throws SQLException {
         PreparedStatement statement = connection.prepareStatement(sql);
         statement.unwrap(PGStatement.class).setPrepareThreshold(1);
         return statement;
     }
 
-    /// The same, asked already.
+    /// Prepares the statement and runs it to warm it up.
     public static PreparedStatement rehearsed(Connection connection, String sql) throws SQLException {
         PreparedStatement statement = prepare(connection, sql);
         for (int i = 0; i < REHEARSALS; i++) {

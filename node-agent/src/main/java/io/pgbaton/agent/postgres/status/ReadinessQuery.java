@@ -9,11 +9,11 @@ import java.sql.Statement;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Asks a server what stands in the way of a change of its role. WAL senders and slots that are taken are counted
-/// against the settings; what clients have open is a primary's.
+/// Queries what could block a role change: free WAL senders and slots, and open client transactions.
 public final class ReadinessQuery {
 
-    /// A transaction that has not begun to read or write (`backend_xid`, `backend_xmin`) breaks off nothing.
+    /// A transaction that has neither read nor written (`backend_xid`, `backend_xmin`) loses nothing when it is
+    /// aborted.
     private static final String SQL = """
             SELECT (SELECT pg_catalog.count(*) FROM pg_catalog.pg_prepared_xacts)::int,
                    (SELECT coalesce(pg_catalog.max(
@@ -30,7 +30,7 @@ public final class ReadinessQuery {
 
     private ReadinessQuery() {}
 
-    /// What is not the server's to know, and whether its followers use slots.
+    /// Facts from the file system, and whether the node's standbys use slots.
     public record Beside(
             @Nullable Long archiveReady, long walBytes, List<ServerVitals.Volume> volumes, boolean slots) {}
 

@@ -6,23 +6,27 @@ import io.pgbaton.contracts.report.Role;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What the server said of itself in one round trip.
+/// The server's status, from a single query.
 public record ServerStatus(Role role, int version, Heartbeat.Wal wal, Receiver receiver, List<String> attached) {
 
     public ServerStatus {
         attached = List.copyOf(attached);
     }
 
-    /// Whom a receiver is connected to.
+    /// The server that a WAL receiver is connected to.
     public record Sender(String host, int port) {}
 
-    /// The receiving side of a standby. `primaryConninfo` is what it is set to follow (empty: nobody); `state`
-    /// is null when no receiver runs, and `streaming` only when its upstream was heard; `heardMillis` is the
-    /// age of the last message from the upstream, by the server's own clock. `delayed`: replay waits for
-    /// `recovery_min_apply_delay`, and PostgreSQL starts no receiver, and follows nobody else, before it has
-    /// applied all that it has. `sender` is null where the agent may not see it. `replayBlockedBy` says in words
-    /// what holds up the replay of what has been received, null when nothing does. `settingsTooLow`: that is a
-    /// setting below its primary's, and only a restart with more helps.
+    /// The WAL receiver and replay state of a standby.
+    ///
+    /// @param primaryConninfo the configured upstream, or an empty string
+    /// @param state null if no receiver is running; `streaming` only after a message from the upstream
+    /// @param heardMillis the age of the last message from the upstream, by the server's clock
+    /// @param delayed whether replay is waiting for `recovery_min_apply_delay`. PostgreSQL then starts no receiver
+    ///   and follows no other upstream until it has applied all local WAL.
+    /// @param sender null if the agent lacks the privilege to see it
+    /// @param replayBlockedBy a description of what blocks replay, or null
+    /// @param settingsTooLow whether replay is blocked by a setting that is lower than on the primary, which
+    ///   requires a restart
     public record Receiver(
             String primaryConninfo,
             @Nullable String state,
@@ -48,8 +52,8 @@ public record ServerStatus(Role role, int version, Heartbeat.Wal wal, Receiver r
             return "streaming".equals(state);
         }
 
-        /// Whether it is connected to that server, as far as can be seen: after a change of its upstream the
-        /// receiver of before lives on for a moment.
+        /// Whether the receiver is connected to `upstream`, or its sender is unknown. After a change of upstream,
+        /// the old receiver keeps running briefly.
         public boolean comesFrom(Conninfo upstream) {
             return sender == null
                     || (sender.port() == upstream.port()

@@ -16,11 +16,11 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// Asks a server how it is: one statement, one round trip.
+/// Queries a server's status with a single statement.
 public final class StatusQuery {
 
-    /// Whether the lock `h` is in the way of the lock `w`, for which the startup process waits. `pg_blocking_pids`
-    /// does not know that process.
+    /// Whether the lock `h` blocks the lock `w` that the startup process is waiting for. `pg_blocking_pids` does
+    /// not cover that process.
     public static final String IN_THE_WAY = """
             NOT w.granted AND h.granted AND h.pid <> w.pid AND h.locktype = w.locktype
                 AND (h.database, h.relation, h.page, h.tuple, h.virtualxid, h.transactionid, h.classid, h.objid, h.objsubid)
@@ -28,15 +28,14 @@ public final class StatusQuery {
                     (w.database, w.relation, w.page, w.tuple, w.virtualxid, w.transactionid, w.classid, w.objid, w.objsubid)
             """;
 
-    /// A primary's timeline is in the name of the file it writes: the control file still shows the old one
-    /// after a promotion. A standby's is the one it receives, or last wrote to `pg_wal`: its control file lags
-    /// behind too.
+    /// The timeline does not come from the control file, which lags behind a promotion. A primary's timeline is
+    /// taken from its current WAL file name, and a standby's from its receiver or the newest file in `pg_wal`.
     ///
-    /// Whether replay is paused is asked of the startup process: `pg_is_wal_replay_paused` fails when recovery ends
-    /// meanwhile, and a promotion would be given up for it.
+    /// A replay pause is detected from the startup process's wait event. `pg_is_wal_replay_paused` fails if
+    /// recovery ends concurrently, which would abort a promotion.
     ///
-    /// A receiver calls itself `streaming` before it has asked for anything, also when all it will get is an
-    /// error. One that streams has heard its upstream: until then the two times of the last message are one.
+    /// A receiver reports `streaming` before it has requested anything, even if it is about to get an error. Until
+    /// the first message arrives, the send and receipt times are equal, so that case is reported as `starting`.
     private static final String SQL = """
             SELECT me.recovery,
                    pg_catalog.current_setting('server_version_num')::int,
@@ -69,10 +68,10 @@ public final class StatusQuery {
                           ORDER BY 1 LIMIT 32),
                    r.sender_host, r.sender_port,
                    CASE WHEN NOT me.recovery OR me.received IS NOT DISTINCT FROM me.replayed THEN NULL
-                        ELSE (SELECT CASE WHEN s.wait_event = 'RecoveryPause' THEN 'it is paused by pg_wal_replay_pause()'
-                                          WHEN s.wait_event_type = 'Lock' THEN 'a session holds a lock that it needs'
-                                          WHEN s.wait_event_type = 'BufferPin' THEN 'a session reads a page that it needs'
-                                          ELSE 'a query needs rows that it removes' END
+                        ELSE (SELECT CASE WHEN s.wait_event = 'RecoveryPause' THEN 'replay is paused by pg_wal_replay_pause()'
+                                          WHEN s.wait_event_type = 'Lock' THEN 'a session holds a lock that replay needs'
+                                          WHEN s.wait_event_type = 'BufferPin' THEN 'a session pins a buffer that replay needs'
+                                          ELSE 'a query needs rows that replay would remove' END
                                      || coalesce((SELECT ' (pid ' || pg_catalog.string_agg(DISTINCT h.pid::text, ', ') || ')'
                                                     FROM pg_catalog.pg_locks AS w, pg_catalog.pg_locks AS h
                                                    WHERE w.pid = s.pid AND %s), '')
@@ -100,15 +99,15 @@ public final class StatusQuery {
     private final PreparedStatement statement;
     private final Function<Map<String, Integer>, Optional<String>> tooLow;
 
-    /// `tooLow` says which of the settings that a server runs with end its replay, if any.
+    /// `settingsBelowPrimary` describes the settings, if any, that are too low for replay to continue.
     public StatusQuery(Connection connection, Function<Map<String, Integer>, Optional<String>> tooLow)
             throws SQLException {
         this.statement = PlannedStatement.prepare(connection, SQL);
         this.tooLow = tooLow;
     }
 
-    /// A standby that is promoted may end its recovery while the statement runs, which then fails for asking about
-    /// replay: a promotion must not be given up for that.
+    /// Runs the query. It is retried once if recovery ended while it ran, so that this error does not abort a
+    /// promotion.
     public ServerStatus ask() throws SQLException {
         try {
             return askOnce();
@@ -143,7 +142,7 @@ public final class StatusQuery {
         }
     }
 
-    /// A pause that nobody asked for looks like any other.
+    /// Checks the settings, because a pause caused by a low setting looks like a requested pause.
     private Optional<String> tooLow(@Nullable Array running) throws SQLException {
         if (running == null) {
             return Optional.empty();

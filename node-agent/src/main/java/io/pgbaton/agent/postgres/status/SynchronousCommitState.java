@@ -13,9 +13,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 
-/// What a primary's commits wait for at one moment. `setting` is `synchronous_standby_names` as a session reads it
-/// that was opened just now: then the postmaster has told every process of it. `told` is whether the checkpointer is
-/// between two pieces of work, where it heeds that; only then does a commit begin to wait.
+/// A snapshot of a primary's synchronous replication state.
+///
+/// @param setting `synchronous_standby_names` as a new session sees it, which shows that the postmaster has
+///   signaled all processes
+/// @param told whether the checkpointer is at a point where it processes a reload. Commits start waiting only after
+///   it has.
 public record SynchronousCommitState(String setting, boolean told, Lsn end, List<Sender> senders) {
 
     private static final String SETTING = "SELECT pg_catalog.current_setting('synchronous_standby_names')";
@@ -28,7 +31,7 @@ public record SynchronousCommitState(String setting, boolean told, Lsn end, List
             SELECT application_name, sync_state, coalesce(flush_lsn, '0/0')::text FROM pg_catalog.pg_stat_replication
             """;
 
-    /// Of the functions beneath the views, which would wait for whoever locks `pg_authid`.
+    /// Uses the underlying functions, because the views would block on a lock on `pg_authid`.
     private static final String UNCONFIRMED = """
             SELECT pg_catalog.current_setting('synchronous_standby_names'),
                    (SELECT pg_catalog.count(*) FROM pg_catalog.pg_stat_get_wal_senders()
@@ -37,7 +40,7 @@ public record SynchronousCommitState(String setting, boolean told, Lsn end, List
                      WHERE wait_event = 'SyncRep')::int
             """;
 
-    /// One that streams from this server: `state` is its `sync_state`, `flushed` what it has said to have on disk.
+    /// A WAL sender. `state` is its `sync_state`, and `flushed` is the position that its standby has flushed.
     public record Sender(String name, String state, Lsn flushed) {
 
         boolean isOneOf(TreeSet<String> names) {
@@ -49,7 +52,7 @@ public record SynchronousCommitState(String setting, boolean told, Lsn end, List
         senders = List.copyOf(senders);
     }
 
-    /// The setting's value for "`required` of these"; empty when commits are to wait for nobody.
+    /// Returns the setting that requires `required` of `names`, or an empty string for none.
     public static String setting(int required, List<String> names) {
         if (required == 0) {
             return "";
@@ -60,7 +63,7 @@ public record SynchronousCommitState(String setting, boolean told, Lsn end, List
         return "ANY " + required + " (" + String.join(", ", quoted) + ")";
     }
 
-    /// How many have to confirm by such a setting; 0 for an empty one.
+    /// Returns how many standbys a setting requires, or 0 if it is empty.
     public static int required(String setting) {
         String text = setting.strip();
         if (text.isEmpty()) {
@@ -75,7 +78,7 @@ public record SynchronousCommitState(String setting, boolean told, Lsn end, List
         return counted ? Integer.parseInt(number) : 1;
     }
 
-    /// Whether a primary's commits wait for more than are there; empty when they do not.
+    /// Returns the shortfall if commits require more synchronous standbys than are connected.
     public static Optional<Readiness.Unconfirmed> unconfirmed(Connection connection) throws SQLException {
         try (Statement statement = connection.createStatement();
                 ResultSet row = statement.executeQuery(UNCONFIRMED)) {
@@ -88,7 +91,7 @@ public record SynchronousCommitState(String setting, boolean told, Lsn end, List
         }
     }
 
-    /// Whether someone streams from here under this name.
+    /// Whether a standby with this name is connected.
     public boolean shows(String name) {
         return senders.stream().anyMatch(sender -> NodeName.same(sender.name(), name));
     }
@@ -118,10 +121,10 @@ public record SynchronousCommitState(String setting, boolean told, Lsn end, List
         }
     }
 
-    /// Why commits need not wait for `required` of `names` yet; empty when they do.
+    /// Returns why commits do not wait for `required` of `names` yet, or empty if they do.
     public Optional<String> lacking(int required, List<String> names) {
         if (!setting.equals(setting(required, names))) {
-            return Optional.of("the server has not read its configuration yet");
+            return Optional.of("the server has not reloaded its configuration yet");
         }
         if (!told) {
             return Optional.of("the checkpointer is busy");
@@ -133,10 +136,10 @@ public record SynchronousCommitState(String setting, boolean told, Lsn end, List
         return senders.stream()
                 .filter(sender -> sender.isOneOf(members) == "async".equals(sender.state()))
                 .findFirst()
-                .map(sender -> "what sends to " + sender.name() + " goes by the older setting yet");
+                .map(sender -> "the WAL sender for " + sender.name() + " still uses the previous setting");
     }
 
-    /// How many of `names`, as far as they are heeded, have everything up to `position` on disk.
+    /// Counts the synchronous standbys among `names` that have flushed up to `position`.
     public long have(Lsn position, List<String> names) {
         TreeSet<String> members = new TreeSet<>(Comparator.comparing(String::toLowerCase));
         members.addAll(names);

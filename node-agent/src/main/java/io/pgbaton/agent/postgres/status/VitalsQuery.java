@@ -12,10 +12,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/// Asks a server what matters in the long run, in two round trips. Nothing of it needs more than `pg_monitor`.
+/// Queries slow-moving health indicators in two round trips. It needs no more than the `pg_monitor` role.
 final class VitalsQuery {
 
-    /// `pg_settings` leaves out what the user may not see, where `current_setting` fails.
+    /// Uses `pg_settings`, which omits settings that the user may not see, whereas `current_setting` fails.
     private static final String SERVER = """
         SELECT (SELECT last_failed_wal FROM pg_catalog.pg_stat_archiver
                  WHERE last_failed_time > coalesce(last_archived_time, '-infinity')),
@@ -38,7 +38,7 @@ final class VitalsQuery {
 
     private VitalsQuery() {}
 
-    /// Empty when something of it is refused: no change of a role waits for this.
+    /// Returns empty on any error, so that a role change never depends on these values.
     static Optional<ServerVitals> ask(Connection connection, List<ServerVitals.Volume> volumes) {
         try {
             return Optional.of(answered(connection, volumes));

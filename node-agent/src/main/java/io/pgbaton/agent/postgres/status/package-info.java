@@ -1,4 +1,4 @@
-/// What a server says of itself over SQL.
+/// SQL queries for the status of a server.
 @NullMarked
 package io.pgbaton.agent.postgres.status;
 

@@ -15,11 +15,11 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 
-/// What a rewind is about to throw away (rule R2): looked at, and set aside as it lies in `pg_wal`, so that a
-/// person can still see with `pg_waldump` what was lost.
+/// Measures and copies the WAL that a rewind is about to discard (rule R2), so that an operator can inspect it with
+/// `pg_waldump`.
 public final class DiscardedWal {
 
-    /// More than a gigabyte is reported and not kept: this disk has other work.
+    /// More than 1 GB is reported but not copied, to limit the load on the disk.
     private static final int MOST_SEGMENTS = 64;
 
     private static final int KEPT_REWINDS = 3;
@@ -29,24 +29,23 @@ public final class DiscardedWal {
     private final Path wal;
     private final Path folder;
 
-    /// `folder` is where copies go, one below it for each rewind.
+    /// Each rewind gets its own subdirectory of `archiveDirectory`.
     public DiscardedWal(PostgresPrograms programs, DataDirectory directory, Path folder) {
         this.programs = programs;
         this.wal = directory.wal();
         this.folder = folder;
     }
 
-    /// The range that is lost; `transactions` is empty when the log could not be read, `kept` when it was not
-    /// copied.
+    /// The discarded range. `transactions` is empty if the WAL could not be read, and `kept` if it was not copied.
     public record Discarded(Timeline timeline, Lsn from, Lsn to, Optional<Long> transactions, Optional<Path> kept) {}
 
-    /// The server is down. `bytes` lie beyond `fork` on `timeline`.
+    /// Preserves the `bytes` of WAL after `fork` on `timeline`. The server must be down.
     public Discarded keep(Timeline timeline, Lsn fork, long bytes) throws IOException {
         Lsn end = new Lsn(fork.bytes() + bytes);
         return new Discarded(timeline, fork, end, commits(timeline, fork, end), copied(timeline, fork, end));
     }
 
-    /// Transactions that had committed: they are what somebody may have been told of.
+    /// Counts the committed transactions, which may have been acknowledged to clients.
     private Optional<Long> commits(Timeline timeline, Lsn fork, Lsn end) {
         AtomicLong commits = new AtomicLong();
         PostgresPrograms.Ended ended = programs.run(
@@ -90,7 +89,7 @@ public final class DiscardedWal {
         }
     }
 
-    /// Those of `timeline` that hold anything from `fork` to `end`, by their names.
+    /// Returns the segments of `timeline` that overlap the range from `fork` to `end`.
     private List<Path> segments(Timeline timeline, Lsn fork, Lsn end) throws IOException {
         WalFiles files = WalFiles.of(wal, timeline);
         String first = files.nameAt(fork);

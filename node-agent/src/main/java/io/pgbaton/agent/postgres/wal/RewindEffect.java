@@ -7,8 +7,8 @@ import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 
-/// What a rewind has left in the data directory. `pg_rewind` ends well, too, when it sees nothing to do, and
-/// before PostgreSQL 16 it sees that wherever two control files show one timeline.
+/// Checks what a rewind did to the data directory. `pg_rewind` also succeeds when it finds nothing to do, which
+/// before PostgreSQL 16 is whenever both control files show the same timeline.
 public final class RewindEffect {
 
     private static final Duration PATIENCE = Duration.ofSeconds(10);
@@ -22,12 +22,12 @@ public final class RewindEffect {
         this.directory = directory;
     }
 
-    /// It has written where recovery has to begin; a server that had run before has not.
+    /// Whether `pg_rewind` wrote a `backup_label`, which a server that has run does not have.
     public boolean ofRewind() {
         return Files.exists(directory.path().resolve("backup_label"));
     }
 
-    /// Recovery will have to come as far as `timeline`.
+    /// Whether recovery must reach `timeline`.
     public boolean leadsTo(Timeline timeline) {
         return programs.run(List.of("pg_controldata", "-D", directory.path().toString()), PATIENCE)
                 .output()

@@ -9,14 +9,14 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 
-/// The timeline that a primary's control file shows, by which `pg_rewind` goes: the one before its promotion,
-/// until its first checkpoint of the new one is over. That is a slow one, of minutes, unless somebody asks for
-/// another.
+/// The timeline in a primary's control file, which `pg_rewind` relies on. After a promotion, it is the old timeline
+/// until the first checkpoint completes. That checkpoint is spread over minutes unless another one is requested.
 public final class SourceTimeline {
 
     private static final Duration DEADLINE = Duration.ofSeconds(5);
 
-    /// Since 16 `pg_rewind` also looks at where recovery has to end, which a promotion writes at once.
+    /// Since PostgreSQL 16, `pg_rewind` also uses the minimum recovery point, which a promotion updates
+    /// immediately.
     private static final String SHOWN = """
             SELECT CASE WHEN pg_catalog.current_setting('server_version_num')::int >= 160000
                         THEN greatest(c.timeline_id, r.min_recovery_end_timeline)
@@ -39,8 +39,8 @@ public final class SourceTimeline {
         }
     }
 
-    /// Has the source make a checkpoint now, and waits for it no longer than `patience`. It is the source that
-    /// ends the wait: a session that was left alone would wait for the checkpoint for ever.
+    /// Runs a checkpoint on the source. The source enforces the timeout, because an abandoned session would wait
+    /// for the checkpoint indefinitely.
     public void checkpoint(Conninfo source, Duration patience) throws SQLException {
         try (Connection connection = sessions.open(source, patience.plus(DEADLINE));
                 Statement statement = connection.createStatement()) {

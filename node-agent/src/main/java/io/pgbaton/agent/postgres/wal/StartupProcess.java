@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// What a recovery is at that lets nobody in yet: its process says it in its title. One that stays at one
-/// segment, which lies nowhere here, waits for somebody to send it.
+/// Tracks recovery before the server accepts connections, using the title of the startup process. If the title
+/// stays at a segment that is not in `pg_wal`, recovery is waiting for it.
 public final class StartupProcess {
 
     private static final Duration PATIENCE = Duration.ofSeconds(10);
@@ -34,7 +34,8 @@ public final class StartupProcess {
         this.programs = programs;
     }
 
-    /// For how long it has been at a segment that is not here; zero when it gets on, or nobody knows.
+    /// Returns how long recovery has waited for a missing segment, or zero if it is progressing or its state is
+    /// unknown.
     public long waitsMillis() {
         String now = awaited().orElse("");
         if (!now.equals(last) || now.isEmpty()) {
@@ -44,7 +45,7 @@ public final class StartupProcess {
         return (System.nanoTime() - since) / 1_000_000;
     }
 
-    /// The begin of that segment.
+    /// Returns the start of the missing segment.
     public Optional<WalAvailability.Need> need() {
         return awaited().flatMap(name -> segmentSize().map(size -> begin(name, size)));
     }

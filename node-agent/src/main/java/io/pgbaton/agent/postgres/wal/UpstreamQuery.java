@@ -12,7 +12,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 
-/// Asks another server, over a replication connection, what a standby needs to know before it follows.
+/// Queries an upstream over a replication connection before a standby follows it.
 public final class UpstreamQuery {
 
     private static final Duration DEADLINE = Duration.ofSeconds(5);
@@ -23,7 +23,7 @@ public final class UpstreamQuery {
         this.sessions = sessions;
     }
 
-    /// Who the upstream is and where its history forked.
+    /// The upstream's system identifier and timeline history.
     public record Identity(SystemId systemId, TimelineHistory history) {}
 
     public Identity identify(Conninfo upstream) throws SQLException {
@@ -49,8 +49,8 @@ public final class UpstreamQuery {
         }
     }
 
-    /// Makes sure a physical slot of this name holds back the log for us; answers its name. One that was given up
-    /// (`wal_status` is `lost`) will never serve anybody again: it is replaced.
+    /// Ensures that a physical slot with this name exists and returns the name. An invalidated slot (`wal_status`
+    /// is `lost`) is replaced.
     public String createSlot(Conninfo upstream, String slot) throws SQLException {
         try (Connection connection = sessions.open(upstream, DEADLINE);
                 var lost = connection.prepareStatement("""

@@ -11,18 +11,18 @@ import java.util.Optional;
 import org.postgresql.PGConnection;
 import org.postgresql.copy.CopyDual;
 
-/// Asks an upstream for log as a standby's receiver would: what it says to `START_REPLICATION` is the only
-/// answer that is sure, whatever keeps its segments (a slot, `wal_keep_size`, luck).
+/// Checks whether an upstream still has the WAL that a standby needs. Only `START_REPLICATION` gives a reliable
+/// result, because segments can be retained by a slot, by `wal_keep_size` or by chance.
 public final class WalAvailability {
 
     private static final Duration DEADLINE = Duration.ofSeconds(5);
 
-    /// A segment that is missing is told with the first read; an upstream that has nothing newer says nothing.
+    /// A missing segment is reported on the first read. An upstream with no newer WAL sends nothing.
     private static final long SILENCE_NANOS = Duration.ofSeconds(1).toNanos();
 
     private static final String UNDEFINED_FILE = "58P01";
 
-    /// Of a slot that was given up: `wal_status` is `lost`.
+    /// Returned for an invalidated slot (`wal_status` is `lost`).
     private static final String NOT_IN_PREREQUISITE_STATE = "55000";
 
     private final Sessions sessions;
@@ -31,7 +31,7 @@ public final class WalAvailability {
         this.sessions = sessions;
     }
 
-    /// The first byte that is needed, on which timeline.
+    /// The timeline and LSN of the first byte that is needed.
     public record Need(Timeline timeline, Lsn from) {
         @Override
         public String toString() {
@@ -39,8 +39,8 @@ public final class WalAvailability {
         }
     }
 
-    /// Why the upstream cannot send it, in its own words; empty when it can, or has nothing to send yet. A
-    /// failure that says nothing of the log (no connection, no right) is thrown.
+    /// Returns the upstream's error if it cannot send the WAL, or empty if it can or has nothing to send yet.
+    /// Unrelated failures, such as connection or permission errors, are thrown.
     public Optional<String> lacks(Conninfo upstream, Need need) throws SQLException {
         try (Connection connection = sessions.openReplication(upstream, DEADLINE)) {
             CopyDual stream = connection

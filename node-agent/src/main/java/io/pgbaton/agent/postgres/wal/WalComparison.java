@@ -16,16 +16,16 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.Optional;
 
-/// Compares the end of this server's log with what another server has at that place (rule R4). Two timelines of one
-/// number that begin at one place differ from their first record on, which bears the time of the promotion; so do
-/// their commits.
+/// Compares the end of the local WAL with another server's WAL at the same position (rule R4). Two different
+/// timelines with the same ID and starting point differ from their first record, which contains the promotion time,
+/// and in their commits.
 public final class WalComparison {
 
-    /// So much of the end is compared, in bytes.
+    /// The number of bytes to compare.
     private static final long WINDOW = 64 * 1024;
 
     private static final Duration DEADLINE = Duration.ofSeconds(5);
-    /// As `pg_rewind` reads it; null when there is no such file.
+    /// Reads the file as `pg_rewind` does. The result is null if the file does not exist.
     private static final String READ = "SELECT pg_catalog.pg_read_binary_file('pg_wal/' || ?, ?, ?, true)";
 
     private static final String NO_PRIVILEGE = "42501";
@@ -38,8 +38,8 @@ public final class WalComparison {
         this.directory = directory;
     }
 
-    /// Whether `source`, whose history is `theirs`, has the same bytes of `timeline`, of which the own log has all up
-    /// to `end`. Empty when one of the two has no such log any more, or does not let it be read.
+    /// Whether `source`, whose history is `theirs`, has the same WAL on `timeline` as the local server, whose WAL
+    /// ends at `end`. Empty if either server has removed that WAL or it cannot be read.
     public Optional<Boolean> same(Conninfo source, TimelineHistory theirs, Timeline timeline, Lsn end)
             throws SQLException, IOException {
         Lsn until = earlier(end, theirs.ends().getOrDefault(timeline, end));
@@ -87,7 +87,7 @@ public final class WalComparison {
         return one.compareTo(two) <= 0 ? one : two;
     }
 
-    /// The segment in which a timeline ended goes on under the number of the next one.
+    /// The segment in which a timeline ends continues under the ID of the next timeline.
     private static Timeline timelineOfFile(TimelineHistory theirs, Lsn at, WalFiles files) {
         Timeline timeline = files.timeline();
         Lsn end = theirs.ends().get(timeline);

@@ -19,8 +19,8 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// The write-ahead log as it lies on disk in `pg_wal`: read to its true end on a dead primary, and continued on a
-/// candidate exactly where and how its receiver would have written (rule F5a).
+/// The WAL files in `pg_wal`. Reads the WAL of a failed primary to its end, and appends it on a candidate exactly
+/// as its WAL receiver would have (rule F5a).
 public final class WalFiles {
 
     private static final int PAGE = 8192;
@@ -37,7 +37,7 @@ public final class WalFiles {
         this.segmentSize = segmentSize;
     }
 
-    /// All segment files have the same size; any of them tells it.
+    /// Takes the segment size from any existing segment.
     public static WalFiles of(DataDirectory data, Timeline timeline) throws IOException {
         return of(data.wal(), timeline);
     }
@@ -47,7 +47,7 @@ public final class WalFiles {
             Path any = files.filter(file ->
                             SEGMENT_NAME.matcher(file.getFileName().toString()).matches())
                     .findAny()
-                    .orElseThrow(() -> new IOException("pg_wal holds no segment"));
+                    .orElseThrow(() -> new IOException("pg_wal contains no segments"));
             return new WalFiles(wal, timeline, Files.size(any));
         } catch (UncheckedIOException e) {
             throw e.getCause();
@@ -58,23 +58,23 @@ public final class WalFiles {
         return timeline;
     }
 
-    /// The files of another timeline beside these.
+    /// Returns the files of another timeline in the same directory.
     WalFiles on(Timeline other) {
         return new WalFiles(directory, other, segmentSize);
     }
 
-    /// How many bytes of the segment that holds `at` lie before `until`.
+    /// Returns the number of bytes from `at` to `until` or to the end of the segment, whichever comes first.
     int leftInSegment(Lsn at, Lsn until) {
         long left = segmentSize - offsetOf(at);
         return (int) Math.min(left, until.bytes() - at.bytes());
     }
 
-    /// Where in its segment this byte is.
+    /// Returns the offset of an LSN within its segment.
     public long offsetOf(Lsn at) {
         return at.bytes() % segmentSize;
     }
 
-    /// So many bytes of one segment; empty when there is no such file, or not so much in it.
+    /// Reads bytes from one segment. Empty if the file is missing or too short.
     Optional<byte[]> read(Lsn from, int length) throws IOException {
         ByteBuffer bytes = ByteBuffer.allocate(length);
         try (FileChannel channel = FileChannel.open(segmentOf(from.bytes()), StandardOpenOption.READ)) {
@@ -89,8 +89,8 @@ public final class WalFiles {
         }
     }
 
-    /// Writes everything from `from` to the end of the last page that bears its own address. A page that was
-    /// recycled, or never written, bears another.
+    /// Copies the WAL from `from` to the end of the last page whose header has the expected address. Recycled and
+    /// unwritten pages have a different address.
     public long copyTo(OutputStream out, Lsn from) throws IOException {
         long at = from.bytes();
         long copied = 0;
@@ -122,8 +122,8 @@ public final class WalFiles {
         return page.getLong(PAGE_ADDRESS_AT) == address;
     }
 
-    /// Every page in `tail`, which begins at `from`, bears its own address and the format of the last one here.
-    /// Throws when one does not: recovery would take it for the end of the log, or for something else.
+    /// Verifies that every page in `tail`, which starts at `from`, has the expected address and the same format as
+    /// the local WAL. Recovery would treat an invalid page as the end of the WAL or misread it.
     public void check(Path tail, Lsn from) throws IOException {
         long end = from.bytes() + Files.size(tail);
         Optional<Short> format = formatBefore(from);
@@ -135,13 +135,13 @@ public final class WalFiles {
                 if (!whole
                         || header.getLong(PAGE_ADDRESS_AT) != at
                         || format.filter(here -> here != header.getShort(0)).isPresent()) {
-                    throw new IOException("what was sent for " + new Lsn(at) + " is no page of this log");
+                    throw new IOException("the data received for " + new Lsn(at) + " is not a valid WAL page for this server");
                 }
             }
         }
     }
 
-    /// The magic number of the page that holds the byte before `from`: it changes with PostgreSQL's major version.
+    /// Returns the magic number of the page before `from`. It differs between PostgreSQL major versions.
     private Optional<Short> formatBefore(Lsn from) throws IOException {
         long last = Math.max(0, from.bytes() - 1);
         return read(new Lsn(last - last % PAGE), Short.BYTES)
@@ -149,8 +149,8 @@ public final class WalFiles {
                         ByteBuffer.wrap(bytes).order(ByteOrder.nativeOrder()).getShort());
     }
 
-    /// Writes `tail` from `from` on, making zero-filled segments where none is, and syncs each. Answers how many
-    /// bytes came.
+    /// Writes `tail` starting at `from`, creates zero-filled segments as needed, and syncs them. Returns the number
+    /// of bytes written.
     public long append(InputStream tail, Lsn from) throws IOException {
         long at = from.bytes();
         byte[] buffer = new byte[PAGE];
@@ -188,7 +188,7 @@ public final class WalFiles {
         }
     }
 
-    /// The segment file that holds this byte.
+    /// Returns the name of the segment that contains `lsn`.
     String nameAt(Lsn lsn) {
         return segmentOf(lsn.bytes()).getFileName().toString();
     }

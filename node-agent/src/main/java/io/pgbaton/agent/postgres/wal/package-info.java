@@ -1,4 +1,4 @@
-/// The write-ahead log: here in `pg_wal`, and what another server still has of it.
+/// Reads and extends the local WAL, and compares it with the WAL of other servers.
 @NullMarked
 package io.pgbaton.agent.postgres.wal;
 
