@@ -8,7 +8,7 @@
   </parent>
   <artifactId>local-fleet</artifactId>
   <name>pgbaton local-fleet</name>
-  <description>A whole fleet on one machine: brokers, servers, agents and services; for tests, ./sandbox and ./bench</description>
+  <description>Runs a complete fleet (brokers, servers, agents, services) on one machine for tests, ./sandbox and ./bench</description>
 
   <dependencies>
     <dependency>
@@ -31,8 +31,8 @@
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka-clients</artifactId>
     </dependency>
-    <!-- The broker. What it needs only for its command-line tools is left out: other modules have this
-         on their test class path. -->
+    <!-- The broker. The dependencies of its command-line tools are excluded, because other modules have this
+         module on their test class path. -->
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka_2.13</artifactId>
@@ -103,7 +103,7 @@
       <groupId>org.bitbucket.b_c</groupId>
       <artifactId>jose4j</artifactId>
     </dependency>
-    <!-- For ./sandbox and ./bench alone: optional, so that it does not reach the tests of other modules. -->
+    <!-- Only for ./sandbox and ./bench. Optional, so that the tests of other modules do not inherit it. -->
     <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
@@ -127,7 +127,7 @@
       <optional>true</optional>
     </dependency>
 
-    <!-- Whoever uses the extensions brings JUnit along. -->
+    <!-- Modules that use the JUnit extensions provide JUnit. -->
     <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter-api</artifactId>
@@ -148,7 +148,7 @@
 
   <build>
     <plugins>
-      <!-- target/lib: what ./sandbox and ./bench run with -->
+      <!-- target/lib is the class path of ./sandbox and ./bench -->
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>
         <version>${dependency-plugin.version}</version>

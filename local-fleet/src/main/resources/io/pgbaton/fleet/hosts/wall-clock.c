@@ -1,6 +1,6 @@
 /*
- * A wall clock that is wrong by as many seconds as the file says that PGBATON_CLOCK names: one 64-bit number, read
- * anew with every look. Loaded before libc (LD_PRELOAD). The monotonic clock stays right, as it does after `date -s`.
+ * An LD_PRELOAD library that shifts the wall clock. PGBATON_CLOCK names a file with the offset in seconds, as one
+ * 64-bit integer that is read on every call. The monotonic clock is unaffected, as after `date -s`.
  */
 #define _GNU_SOURCE
 #include <dlfcn.h>

@@ -39,7 +39,7 @@ class SandboxAuthorityTest {
     }
 
     @Test
-    void givesEveryPartAnIdentityOfItsOwn() {
+    void issuesDistinctIdentityToEachComponent() {
         NodePlan node = PLAN.node("orders/n2");
         ServiceInstance failover = ServiceInstance.first(ServiceKind.FAILOVER);
 
@@ -51,7 +51,7 @@ class SandboxAuthorityTest {
     }
 
     @Test
-    void putsAServersCertificateBesideItsDataDirectory() {
+    void linksServerCertificateNextToDataDirectory() {
         NodePlan node = PLAN.node("orders/n2");
 
         assertThat(folder.dataDirectory(node).resolve("../credentials/tls.crt").normalize())
@@ -59,7 +59,7 @@ class SandboxAuthorityTest {
     }
 
     @Test
-    void keepsWhatHoldsAKeyFromOthers() throws IOException {
+    void restrictsKeyFilesToOwner() throws IOException {
         try (var files = Files.walk(root)) {
             assertThat(files.filter(file -> file.toString().matches(".*(key|keys|pem|token)")))
                     .hasSizeGreaterThan(12)
@@ -69,7 +69,7 @@ class SandboxAuthorityTest {
     }
 
     @Test
-    void makesATokenThatAServiceCanCheckByItsCertificate() throws IOException, GeneralSecurityException {
+    void issuesTokenThatVerifiesWithTokenCertificate() throws IOException, GeneralSecurityException {
         String[] parts = Files.readString(folder.token()).split("\\.", -1);
         JsonNode head = decoded(parts[0]);
         JsonNode claims = decoded(parts[1]);

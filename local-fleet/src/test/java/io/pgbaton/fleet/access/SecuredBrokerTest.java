@@ -33,7 +33,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A broker as the fleet has it: who comes, and what he may do there.
+/// Tests authentication and ACLs on a broker that is configured as in a secured fleet.
 class SecuredBrokerTest {
 
     @TempDir
@@ -53,7 +53,7 @@ class SecuredBrokerTest {
                 plain.self(),
                 plain.all(),
                 KafkaTls.in(folder.credentialsOfServer(folder.broker(1))).broker()));
-        // as a fleet does it: the broker waits for its certificate
+        // As in a fleet, the broker starts first and waits for its certificate.
         Thread starting = Thread.ofPlatform().start(broker::start);
         SandboxAuthority.make(plan, folder);
         starting.join();
@@ -93,7 +93,7 @@ class SecuredBrokerTest {
     }
 
     @Test
-    void anAgentWritesWhatAgentsHaveToSayAndNothingElse() {
+    void agentWritesOnlyToItsPermittedTopics() {
         Path agent = folder.credentials(plan.node("orders/n1"));
 
         assertThatCode(() -> write(agent, Topic.HEARTBEATS)).doesNotThrowAnyException();
@@ -102,7 +102,7 @@ class SecuredBrokerTest {
     }
 
     @Test
-    void theMonitorDecidesNothing() {
+    void monitorCannotWriteDecisions() {
         Path monitor = folder.credentials(ServiceInstance.first(ServiceKind.MONITOR));
 
         assertThatThrownBy(() -> write(monitor, Topic.DECISIONS))
@@ -110,7 +110,7 @@ class SecuredBrokerTest {
     }
 
     @Test
-    void onlyTheFailoverServiceOpensTransactions() {
+    void agentCannotUseFailoverTransactionalId() {
         Map<String, Object> agent = by(folder.credentials(plan.node("orders/n1")));
         agent.put("transactional.id", "pgbaton-failover-0");
 
@@ -121,7 +121,7 @@ class SecuredBrokerTest {
     }
 
     @Test
-    void whoHasNoCertificateOfThisFleetIsTurnedAway(@TempDir Path elsewhere) {
+    void rejectsCertificateFromAnotherFleet(@TempDir Path elsewhere) {
         FleetFolder stranger = new FleetFolder(elsewhere);
         SandboxAuthority.make(plan, stranger);
         Map<String, Object> settings = by(stranger.operatorCredentials());

@@ -19,12 +19,12 @@ class MetricsTextTest {
             """;
 
     @Test
-    void nothingIsSaidOfWhatIsWell() {
+    void acceptsValidMetrics() {
         assertThat(MetricsText.problems(GOOD)).isEmpty();
     }
 
     @Test
-    void whatPromtoolComplainsOfIsFound() {
+    void reportsSameViolationsAsPromtool() {
         assertThat(MetricsText.problems(GOOD + """
                 # TYPE up_total gauge
                 up_total 1
@@ -39,13 +39,13 @@ class MetricsTextTest {
                 """))
                 .containsExactlyInAnyOrder(
                         "up_total has no help text",
-                        "up_total ends with _total and is no counter",
+                        "up_total ends with _total but is not a counter",
                         "x_ms is a counter and does not end with _total",
                         "x_ms has no base unit",
-                        "twice: x_ms 1",
+                        "duplicate series: x_ms 1",
                         "bare has no TYPE before it",
-                        "lines of a_total do not stand together",
-                        "no HELP or TYPE: # EOF",
-                        "no sample: c{d=e} 1");
+                        "lines of a_total are not contiguous",
+                        "invalid HELP or TYPE line: # EOF",
+                        "invalid sample: c{d=e} 1");
     }
 }

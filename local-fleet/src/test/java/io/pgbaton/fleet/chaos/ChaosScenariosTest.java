@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/// What is asked of a scenario, and how scenarios are named.
+/// Tests scenario names and the evaluation of expectations.
 class ChaosScenariosTest {
 
     private static final Expectation FAILOVER =
@@ -31,9 +31,9 @@ class ChaosScenariosTest {
                 .doesNotHaveDuplicates();
     }
 
-    /// 24 and 25 are no faults of hosts.
+    /// Numbers 24 and 25 are not host faults.
     @Test
-    void everyFaultOfHostsHasAScene() {
+    void everyHostFaultHasScenario() {
         List<Integer> wanted = IntStream.rangeClosed(1, 29)
                 .filter(number -> number != 24 && number != 25)
                 .boxed()
@@ -43,7 +43,7 @@ class ChaosScenariosTest {
     }
 
     @Test
-    void aNameThatNoSceneHasIsRefusedWithTheNamesThereAre() {
+    void rejectsUnknownScenarioAndListsValidNames() {
         assertThatThrownBy(() -> ChaosSuite.named(List.of("earthquake")))
                 .isInstanceOf(FleetException.class)
                 .hasMessageContaining("earthquake")
@@ -54,7 +54,7 @@ class ChaosScenariosTest {
     }
 
     @Test
-    void whatHoldsIsNeitherBrokenNorLate() {
+    void reportsNothingWhenExpectationIsMet() {
         ClientImpact figures = new ClientImpact(650, 0, 1000, 0, 1, 9000, 500, "n1, n2");
 
         assertThat(FAILOVER.broken(figures)).isEmpty();
@@ -62,7 +62,7 @@ class ChaosScenariosTest {
     }
 
     @Test
-    void everyKindOfBrokenPromiseIsNamed() {
+    void reportsEveryKindOfViolation() {
         ClientImpact figures = new ClientImpact(650, 3, 1000, 7, 2, 9000, 500, "n1 on timeline 1, n2 on timeline 2");
 
         assertThat(FAILOVER.broken(figures))
@@ -75,7 +75,7 @@ class ChaosScenariosTest {
     }
 
     @Test
-    void slownessIsLateAndNotBroken() {
+    void reportsSlowRunAsLateButNotFailed() {
         ClientImpact figures = new ClientImpact(701, 0, 1000, 0, 1, 15_001, 500, "");
 
         assertThat(FAILOVER.broken(figures)).isEmpty();

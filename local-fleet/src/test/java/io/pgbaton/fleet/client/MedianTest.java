@@ -8,12 +8,12 @@ import org.junit.jupiter.api.Test;
 class MedianTest {
 
     @Test
-    void isTheMiddleOneOfAnOddNumber() {
+    void returnsMiddleValueForOddCount() {
         assertThat(Median.of(List.of(900L, 100L, 300L))).isEqualTo(300);
     }
 
     @Test
-    void isBetweenTheTwoMiddleOnesOfAnEvenNumber() {
+    void returnsMeanOfMiddleValuesForEvenCount() {
         assertThat(Median.of(List.of(100L, 200L, 400L, 900L))).isEqualTo(300);
     }
 }

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class SurvivingRowsTest {
 
     @Test
-    void lacksWhatWasAcknowledgedAndIsNotThere() {
+    void reportsAcknowledgedRowsThatAreMissing() {
         SurvivingRows survivors = new SurvivingRows("n2", Set.of(1L, 3L, 4L));
         List<AcknowledgedRow> acknowledged = List.of(
                 new AcknowledgedRow(1, 10, 10, "n1"),
@@ -20,7 +20,7 @@ class SurvivingRowsTest {
     }
 
     @Test
-    void mayHoldRowsWhoseAcknowledgementGotLost() {
+    void ignoresRowsThatWereNotAcknowledged() {
         assertThat(new SurvivingRows("n2", Set.of(1L, 2L)).lost(List.of(new AcknowledgedRow(1, 10, 10, "n1"))))
                 .isEmpty();
     }

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 class WritablePeriodsTest {
 
     @Test
-    void oneAfterTheOtherIsNoConflict() {
+    void consecutivePrimariesDoNotConflict() {
         WritablePeriods periods = WritablePeriods.of(List.of(beat("n1", 1, 0), beat("n1", 1, 50), beat("n2", 2, 200)));
 
         assertThat(periods.conflicts()).isZero();
@@ -17,16 +17,16 @@ class WritablePeriodsTest {
     }
 
     @Test
-    void everyWriteOfTheOldOneAfterTheNewOneBeganIsAConflict() {
+    void countsOldPrimaryWritesAfterNewPrimaryStarted() {
         WritablePeriods periods = WritablePeriods.of(
                 List.of(beat("n1", 1, 0), beat("n1", 1, 210), beat("n1", 1, 260), beat("n2", 2, 200)));
 
         assertThat(periods.conflicts()).isEqualTo(2);
     }
 
-    /// Sent before the new one's first answer, heard after it: it may have been accepted before.
+    /// The write was sent before the new primary's first acknowledgment, so it may have committed earlier.
     @Test
-    void aWriteThatMayHaveComeBeforeProvesNothing() {
+    void ignoresWriteThatMayPrecedeNewPrimary() {
         WritablePeriods periods =
                 WritablePeriods.of(List.of(new ProbeWrite("n1", 1, 190, 900), new ProbeWrite("n2", 2, 200, 205)));
 
@@ -34,7 +34,7 @@ class WritablePeriodsTest {
     }
 
     @Test
-    void aNodeThatIsPrimaryAgainOnANewTimelineIsNoConflict() {
+    void formerPrimaryOnNewTimelineDoesNotConflict() {
         WritablePeriods periods = WritablePeriods.of(
                 List.of(beat("n1", 1, 0), beat("n2", 2, 100), beat("n1", 3, 200), beat("n1", 3, 250)));
 
@@ -43,7 +43,7 @@ class WritablePeriodsTest {
     }
 
     @Test
-    void anOldPrimaryThatComesBackOnItsOldTimelineIsAConflict() {
+    void formerPrimaryOnOldTimelineConflicts() {
         assertThat(WritablePeriods.of(List.of(beat("n1", 1, 0), beat("n2", 2, 100), beat("n1", 1, 200)))
                         .conflicts())
                 .isEqualTo(1);

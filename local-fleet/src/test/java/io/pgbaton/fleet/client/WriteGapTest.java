@@ -9,13 +9,13 @@ import org.junit.jupiter.api.Test;
 class WriteGapTest {
 
     @Test
-    void isTheLongestTimeBetweenTwoAcknowledgements() {
+    void findsLongestIntervalBetweenAcknowledgments() {
         assertThat(WriteGap.longest(log(0, 10, 20, 520, 530), 0, millis(1_000)))
                 .hasValueSatisfying(gap -> assertThat(gap.millis()).isEqualTo(500));
     }
 
     @Test
-    void countsFromTheLastAcknowledgementBeforeTheBlow() {
+    void startsAtLastAcknowledgmentBeforeFault() {
         assertThat(WriteGap.longest(log(0, 90, 700, 710), millis(100), millis(800)))
                 .hasValueSatisfying(gap -> {
                     assertThat(gap.millis()).isEqualTo(610);
@@ -24,24 +24,24 @@ class WriteGapTest {
     }
 
     @Test
-    void leavesOutWhatWasOverBeforeTheActBegan() {
+    void ignoresGapsBeforeInterval() {
         assertThat(WriteGap.longest(log(0, 5_000, 5_010, 5_030), millis(5_005), millis(6_000)))
                 .hasValueSatisfying(gap -> assertThat(gap.millis()).isEqualTo(20));
     }
 
     @Test
-    void leavesOutWhatBeganAfterTheActWasOver() {
+    void ignoresGapsAfterInterval() {
         assertThat(WriteGap.longest(log(0, 10, 20, 9_000), 0, millis(15)))
                 .hasValueSatisfying(gap -> assertThat(gap.millis()).isEqualTo(10));
     }
 
     @Test
-    void isUnknownWithoutTwoAcknowledgements() {
+    void isEmptyWithFewerThanTwoAcknowledgments() {
         assertThat(WriteGap.longest(log(5), 0, millis(10))).isEmpty();
     }
 
     @Test
-    void survivesAClockThatWrapsAround() {
+    void handlesClockWraparound() {
         long near = Long.MAX_VALUE - millis(5);
         List<AcknowledgedRow> log = List.of(
                 new AcknowledgedRow(1, near, near, "n1"),

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 class DemoCheckTest {
 
     @Test
-    void onlyWhatIsLostOrMissingFails() {
+    void failsOnlyForLostOrMissingItems() {
         DemoCheck time = DemoCheck.told("gap", 9_000, 1_000, "ms");
         DemoCheck samples = DemoCheck.counted("samples", 0);
 
@@ -20,7 +20,7 @@ class DemoCheckTest {
     }
 
     @Test
-    void aTimeAboveTheUsualOneIsMarked() {
+    void marksTimeAboveTypicalAsSlow() {
         assertThat(DemoCheck.told("gap", 9_000, 1_000, "ms").slow()).isTrue();
         assertThat(DemoCheck.told("gap", 900, 1_000, "ms").slow()).isFalse();
     }

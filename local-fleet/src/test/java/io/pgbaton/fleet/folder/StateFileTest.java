@@ -17,7 +17,7 @@ class StateFileTest {
     private final FleetPlan plan = FleetPlan.usual(21_000, 1);
 
     @Test
-    void givesBackWhatWasWritten() {
+    void readsBackWrittenState() {
         StateFile file = new StateFile(folder.resolve("fleet.json"));
         file.write(StateFile.fresh(plan));
         file.remember("failover", new ProcessId(17, 4_711));
@@ -30,7 +30,7 @@ class StateFileTest {
     }
 
     @Test
-    void forgetsTheProcessesOfAnEarlierRunOfTheOperatingSystem() {
+    void discardsProcessesFromEarlierBoot() {
         StateFile file = new StateFile(folder.resolve("fleet.json"));
         file.write(new FleetState(plan, "another-boot", true, Map.of("failover", new ProcessId(1, 1))));
 
@@ -38,7 +38,7 @@ class StateFileTest {
     }
 
     @Test
-    void isEmptyWhereNoFleetIs() {
+    void isEmptyWithoutFile() {
         assertThat(new StateFile(folder.resolve("fleet.json")).read()).isEmpty();
     }
 }

@@ -16,7 +16,7 @@ class DiskTest {
     private Path root;
 
     @Test
-    void fillsUpBreaksAndIsRepaired() throws IOException {
+    void canBeFilledMadeReadOnlyAndRepaired() throws IOException {
         String missing = Requirements.missing().or(Disk::missing).orElse("");
         assumeTrue(missing.isEmpty(), missing);
         Path folder = root.resolve("folder");

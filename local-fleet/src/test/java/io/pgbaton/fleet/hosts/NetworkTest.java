@@ -22,7 +22,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/// The harness itself: a cut is a cut, an asymmetric one is asymmetric, and nothing is left behind.
+/// Tests the network harness: partitions work in the requested directions, and cleanup leaves nothing behind.
 class NetworkTest {
 
     private static final Duration PATIENCE = Duration.ofSeconds(30);
@@ -55,7 +55,7 @@ class NetworkTest {
     }
 
     @Test
-    void hostsReachEachOtherAndTheMachineDoesNotSeeThem() throws IOException {
+    void hostsAreConnectedAndInvisibleToMachine() throws IOException {
         try (ServerSocket server = listenOn(right)) {
             assertThat(connects(left, right)).isTrue();
             assertThat(connects(right, right)).as("its own address").isTrue();
@@ -66,7 +66,7 @@ class NetworkTest {
     }
 
     @Test
-    void aCutIsACutForThosePairsOnlyAndHeals() throws IOException {
+    void partitionAffectsOnlyGivenHostsUntilHealed() throws IOException {
         try (ServerSocket _ = listenOn(right)) {
             network.cuts().between(left, List.of(right));
             network.cuts().between(left, List.of(right));
@@ -80,7 +80,7 @@ class NetworkTest {
     }
 
     @Test
-    void anIsolatedHostReachesOnlyItself() throws IOException {
+    void isolatedHostReachesOnlyItself() throws IOException {
         try (ServerSocket _ = listenOn(right)) {
             network.cuts().isolate(right);
 
@@ -90,9 +90,9 @@ class NetworkTest {
         }
     }
 
-    /// The client's bytes arrive, the answer does not.
+    /// The client's bytes arrive, but the response does not.
     @Test
-    void aCutInOneDirectionLetsTheOtherOnePass() throws IOException {
+    void oneWayPartitionAllowsOppositeDirection() throws IOException {
         try (ServerSocket server = listenOn(right);
                 Socket client = left.namespace().call(() -> new Socket(right.address(), PORT));
                 Socket accepted = server.accept()) {
@@ -107,12 +107,12 @@ class NetworkTest {
 
             network.cuts().heal();
             client.setSoTimeout((int) PATIENCE.toMillis());
-            assertThat(client.getInputStream().read()).as("sent again by TCP").isEqualTo(2);
+            assertThat(client.getInputStream().read()).as("retransmitted by TCP").isEqualTo(2);
         }
     }
 
     @Test
-    void lossOfEverythingIsACutAndOfNothingIsNone() throws IOException {
+    void totalPacketLossBlocksConnectionsUntilReset() throws IOException {
         try (ServerSocket _ = listenOn(right)) {
             network.cuts().lose(100);
             assertThat(connects(left, right)).isFalse();
@@ -121,9 +121,9 @@ class NetworkTest {
         }
     }
 
-    /// One direction is slow: a connection is made after one delay, and stays when it is gone.
+    /// Only one direction is delayed. Existing connections survive adding and removing the delay.
     @Test
-    void aSlowHostAnswersLaterAndKeepsItsConnections() throws IOException {
+    void delayedHostRespondsLaterAndKeepsConnections() throws IOException {
         try (ServerSocket server = listenOn(right);
                 Socket client = left.namespace().call(() -> new Socket(right.address(), PORT));
                 Socket accepted = server.accept()) {
@@ -143,7 +143,7 @@ class NetworkTest {
     }
 
     @Test
-    void powerOffEndsEveryProcessThere() throws IOException {
+    void powerOffKillsAllProcessesOnHost() throws IOException {
         ProcessId sleeper = sleeperOn(left);
         ProcessId elsewhere = sleeperOn(right);
 
@@ -153,14 +153,14 @@ class NetworkTest {
         assertThat(elsewhere.isAlive()).isTrue();
         assertThat(left.namespace().processes()).isEmpty();
         try (ServerSocket _ = listenOn(left)) {
-            assertThat(connects(right, left)).as("without a cable").isFalse();
+            assertThat(connects(right, left)).as("while the link is down").isFalse();
             network.powerOn(left);
             assertThat(Deadline.in(PATIENCE).await(() -> connects(right, left))).isTrue();
         }
     }
 
     @Test
-    void closingLeavesNothing() throws IOException {
+    void closeRemovesNamespacesAndProcesses() throws IOException {
         ProcessId sleeper = sleeperOn(left);
         String run = StaleRuns.nameOf(self());
         assertThat(StaleRuns.namesOf(run)).hasSize(4);
@@ -173,7 +173,7 @@ class NetworkTest {
     }
 
     @Test
-    void aSweepRemovesWhatDeadRunsLeftAndNothingElse() throws IOException {
+    void sweepRemovesOnlyLeftoversOfDeadRuns() throws IOException {
         Process maker = new ProcessBuilder("sleep", "600").start();
         String dead = StaleRuns.nameOf(ProcessId.of(maker.pid()).orElseThrow());
         add(dead + "-host");

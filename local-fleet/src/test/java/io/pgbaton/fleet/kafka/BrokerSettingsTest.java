@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class BrokerSettingsTest {
 
     @Test
-    void aSecuredClusterOfThreeKeepsKafkasTimeoutsAndTopicDefaults() {
+    void securedThreeBrokerClusterKeepsKafkaDefaults() {
         List<BrokerSettings.Address> all = IntStream.rangeClosed(1, 3)
                 .mapToObj(id -> new BrokerSettings.Address(id, "127.0.0.1", 9000 + id, 9100 + id))
                 .toList();

@@ -19,7 +19,7 @@ class KafkaBrokerTest {
     private static final ConfigResource VIEWS = new ConfigResource(ConfigResource.Type.TOPIC, Topic.VIEWS.topicName());
 
     @Test
-    void keepsItsTopicsAndItsPortWhenItIsKilledAndStartedAgain() throws Exception {
+    void keepsTopicsAndPortAcrossKillAndRestart() throws Exception {
         try (KafkaBroker broker = KafkaBroker.startIn(Folders.temporary("kafka-test"))) {
             KafkaTopics.createAll(broker, 3);
             String before = broker.bootstrapServers();
@@ -35,7 +35,7 @@ class KafkaBrokerTest {
     }
 
     @Test
-    void isOneAndTheSameForTheWholeJvm() {
+    void sharesOneBrokerPerJvm() {
         assertThat(KafkaBroker.shared().pid()).isEqualTo(KafkaBroker.shared().pid());
     }
 

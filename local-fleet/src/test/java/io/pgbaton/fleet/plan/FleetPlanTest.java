@@ -22,12 +22,12 @@ class FleetPlanTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"orders/n2", "orders/2", "orders-2", "orders-n2"})
-    void findsANodeByEveryWayToWriteIt(String text) {
+    void findsNodeByEveryNotation(String text) {
         assertThat(usual.node(text).label()).isEqualTo("orders/n2");
     }
 
     @Test
-    void namesTheNodesItHasWhenAskedForAnother() {
+    void rejectsUnknownNodeAndListsValidNames() {
         assertThatThrownBy(() -> usual.node("orders/n9"))
                 .isInstanceOf(FleetException.class)
                 .hasMessageContaining("orders/n9")
@@ -35,7 +35,7 @@ class FleetPlanTest {
     }
 
     @Test
-    void givesEachPartOfTheLargestFleetAPortOfItsOwnWithinItsThousand() {
+    void assignsUniquePortsWithinRangeToLargestFleet() {
         FleetPlan largest = FleetPlan.of(20_000, 3, FleetPlan.MOST_CLUSTERS, FleetPlan.MOST_STANDBYS);
         int nodes = FleetPlan.MOST_CLUSTERS * (FleetPlan.MOST_STANDBYS + 1);
 
@@ -44,7 +44,7 @@ class FleetPlanTest {
     }
 
     @Test
-    void aWitnessIsAMemberWithoutAServer() {
+    void witnessIsMemberWithoutServer() {
         FleetPlan plan = usual.withEveryTopology();
 
         assertThat(plan.clusters())
@@ -57,7 +57,7 @@ class FleetPlanTest {
     }
 
     @Test
-    void givesNoTwoClustersOneName() {
+    void assignsUniqueClusterNames() {
         FleetPlan many = FleetPlan.of(20_000, 1, 12, 0);
 
         assertThat(new HashSet<>(many.clusters().stream().map(ClusterPlan::name).toList()))
@@ -65,7 +65,7 @@ class FleetPlanTest {
     }
 
     @Test
-    void givesEveryFailoverServiceANameAndAPortOfItsOwn() {
+    void assignsUniqueNameAndPortToEachFailoverService() {
         FleetPlan three = usual.withFailoverServices(3);
 
         assertThat(three.failovers())
@@ -75,7 +75,7 @@ class FleetPlanTest {
     }
 
     @Test
-    void hasABrokerAloneForWhoeverStartsTheRestByHand() {
+    void brokerPlanHasNoNodes() {
         FleetPlan broker = FleetPlan.broker(21_000);
 
         assertThat(broker.nodes()).isEmpty();
@@ -83,29 +83,29 @@ class FleetPlanTest {
     }
 
     @Test
-    void isSecuredUnlessSomebodySaysOtherwise() {
+    void isSecuredByDefault() {
         FleetPlan elsewhere = FleetPlan.of(21_000, 1, 1, 1, new HostAddresses("10.86.0"));
 
         assertThat(usual.secured()).isTrue();
         assertThat(usual.insecure().secured()).isFalse();
-        // only this host reaches it, and a browser asks less of it
+        // Loopback uses plain HTTP: only this host can reach it, and browsers treat it as a secure context.
         assertThat(ServiceKind.MONITOR.url(usual)).startsWith("http://127.0.0.1:");
         assertThat(ServiceKind.MONITOR.url(elsewhere)).startsWith("https://10.86.0.");
         assertThat(ServiceKind.MONITOR.url(elsewhere.insecure())).startsWith("http://10.86.0.");
     }
 
     @Test
-    void refusesAFleetWithoutClusters() {
-        assertThatThrownBy(() -> FleetPlan.of(21_000, 1, 0, 1)).hasMessageContaining("1 to 30");
+    void rejectsFleetWithoutClusters() {
+        assertThatThrownBy(() -> FleetPlan.of(21_000, 1, 0, 1)).hasMessageContaining("between 1 and 30");
     }
 
     @Test
-    void refusesTwoBrokersAndSaysWhy() {
+    void rejectsTwoBrokers() {
         assertThatThrownBy(() -> FleetPlan.usual(21_000, 2)).hasMessageContaining("1 or 3");
     }
 
     @Test
-    void refusesMoreClustersThanItHasPortsFor() {
-        assertThatThrownBy(() -> FleetPlan.of(21_000, 1, 31, 1)).hasMessageContaining("1 to 30");
+    void rejectsTooManyClusters() {
+        assertThatThrownBy(() -> FleetPlan.of(21_000, 1, 31, 1)).hasMessageContaining("between 1 and 30");
     }
 }

@@ -14,7 +14,7 @@ class PostgresServerTest {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
     @Test
-    void streamsToAStandbyThatWasClonedFromIt(PostgresServer primary) {
+    void streamsToClonedStandby(PostgresServer primary) {
         primary.execute("CREATE TABLE colour AS SELECT 'green' AS name");
         try (PostgresServer standby = PostgresServer.in(Folders.temporary("standby"))) {
             standby.cloneFrom(primary);
@@ -31,7 +31,7 @@ class PostgresServerTest {
     }
 
     @Test
-    void startsAgainAfterItsPostmasterWasKilled(PostgresServer primary) {
+    void restartsAfterPostmasterIsKilled(PostgresServer primary) {
         primary.killPostmaster();
         assertThat(Deadline.in(PATIENCE).await(() -> primary.processes().all().isEmpty()))
                 .isTrue();
@@ -42,7 +42,7 @@ class PostgresServerTest {
     }
 
     @Test
-    void answersNothingWhilePausedAndGoesOnWhenResumed(PostgresServer primary) {
+    void keepsRunningAfterPauseAndResume(PostgresServer primary) {
         long postmaster = primary.processes().postmaster().orElseThrow();
 
         primary.pause();

@@ -13,7 +13,7 @@ class DeadlineTest {
     private final Deadline far = Deadline.in(Duration.ofDays(1));
 
     @Test
-    void whatWasSeenOnceIsNotLookedAtAgain() {
+    void returnsFirstValueWithoutCheckingAgain() {
         Iterator<Optional<String>> looks = List.of(
                         Optional.<String>empty(), Optional.of("n2"), Optional.<String>empty())
                 .iterator();
@@ -21,13 +21,13 @@ class DeadlineTest {
     }
 
     @Test
-    void aWaitEndsWithItsHope() {
+    void stopsWaitingWhenKeepWaitingIsFalse() {
         assertThat(far.awaitWhile(() -> false, () -> false)).isFalse();
         assertThat(far.awaitWhile(() -> false, () -> true)).isTrue();
     }
 
     @Test
-    void nothingIsFoundWhenTheTimeIsUp() {
+    void returnsEmptyAfterDeadline() {
         assertThat(Deadline.in(Duration.ZERO).awaitFound(Optional::empty)).isEmpty();
     }
 }

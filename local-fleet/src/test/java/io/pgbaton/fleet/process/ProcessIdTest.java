@@ -15,7 +15,7 @@ class ProcessIdTest {
     private Path folder;
 
     @Test
-    void takesAnotherProcessWithTheSameNumberForDead() {
+    void treatsReusedPidAsDead() {
         ProcessId self = ProcessId.of(ProcessHandle.current().pid()).orElseThrow();
 
         assertThat(self.isAlive()).isTrue();
@@ -23,7 +23,7 @@ class ProcessIdTest {
     }
 
     @Test
-    void knowsEveryProcessOfTheSessionAProgramLeads() {
+    void listsAllProcessesOfSession() {
         ProcessId program = start("sleep 300 & sleep 300");
         try {
             assertThat(Deadline.in(Duration.ofSeconds(30))
@@ -37,8 +37,8 @@ class ProcessIdTest {
     }
 
     @Test
-    void countsAZombieAsDead() throws Exception {
-        // it ends when its parent has become `sleep`, which never asks how it ended
+    void treatsZombieAsDead() throws Exception {
+        // The subshell exits after its parent has become `sleep`, which never reaps it.
         String script = "(until grep -qx sleep /proc/$$/comm; do :; done) & echo $!; exec sleep 300";
         Process child = new ProcessBuilder("sh", "-c", script).start();
         try {

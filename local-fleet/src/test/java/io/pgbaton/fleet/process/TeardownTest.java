@@ -17,23 +17,23 @@ class TeardownTest {
     private static final Duration PATIENCE = Duration.ofMinutes(1);
 
     @Test
-    void endsTheLastFirstAndEachOnceThoughOneFails() {
+    void runsEachStepOnceInReverseOrderDespiteFailure() {
         List<String> ended = new ArrayList<>();
         Teardown teardown = Teardown.begin();
         teardown.of("broker", ended::add);
         teardown.of("database", ended::add);
         teardown.of("monitor", name -> {
-            throw new IllegalStateException(name + " does not end");
+            throw new IllegalStateException(name + " failed to stop");
         });
 
-        assertThatThrownBy(teardown::close).hasMessage("monitor does not end");
+        assertThatThrownBy(teardown::close).hasMessage("monitor failed to stop");
         teardown.of("latecomer", ended::add);
 
         assertThat(ended).containsExactly("database", "broker", "latecomer");
     }
 
     @Test
-    void aProcessThatIsToldToEndLeavesNothing(@TempDir Path parent) throws IOException, InterruptedException {
+    void cleansUpOnSigterm(@TempDir Path parent) throws IOException, InterruptedException {
         Path folder = parent.resolve("data");
         Process process = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -54,7 +54,7 @@ class TeardownTest {
         }
     }
 
-    /// Makes a folder, and waits.
+    /// Creates a directory and waits to be terminated.
     public static final class Waiting {
 
         private Waiting() {}

@@ -9,14 +9,14 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A sandbox in a folder where everybody may write.
+/// Tests the default sandbox path in a world-writable directory.
 class FleetChoiceTest {
 
     @TempDir
     private Path shared = Path.of("");
 
     @Test
-    void aFolderOfItsOwnIsTakenAndALinkToAnotherIsNot() throws Exception {
+    void acceptsOwnDirectoryAndRejectsSymlink() throws Exception {
         Path own = Files.createDirectory(shared.resolve("own"));
         Path link = Files.createSymbolicLink(shared.resolve("link"), own);
         Path none = shared.resolve("none");
@@ -25,6 +25,6 @@ class FleetChoiceTest {
         assertThat(FleetChoice.unlessAnothers(none, "postgres")).isEqualTo(none);
         assertThatThrownBy(() -> FleetChoice.unlessAnothers(link, "postgres"))
                 .isInstanceOf(FleetException.class)
-                .hasMessageContaining("remove it");
+                .hasMessageContaining("Remove it");
     }
 }

@@ -24,13 +24,13 @@ class PreflightTest {
     private Path root;
 
     @Test
-    void namesTheBusyPortWhatItIsForAndWhoHasIt() throws Exception {
+    void reportsBusyPortWithPurposeAndHolder() throws Exception {
         int port = FreePort.next();
         FleetPlan plan = FleetPlan.usual(port, 1);
         try (ServerSocket _ = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
             assertThatThrownBy(() -> Preflight.requirePorts(plan.ports(), plan))
                     .isInstanceOf(FleetException.class)
-                    .hasMessageContaining("port " + port)
+                    .hasMessageContaining("Port " + port)
                     .hasMessageContaining("Kafka broker 1")
                     .hasMessageContaining("pid " + ProcessHandle.current().pid())
                     .hasMessageContaining("--base-port");
@@ -38,25 +38,25 @@ class PreflightTest {
     }
 
     @Test
-    void refusesASecondFleetInTheFolderOfALivingOne() {
+    void rejectsDirectoryOfRunningFleet() {
         remember(ProcessHandle.current().pid(), FleetState::completed);
 
         assertThatThrownBy(() -> Preflight.makeRoom(new FleetFolder(root)))
-                .hasMessageContaining("up already")
+                .hasMessageContaining("already running")
                 .hasMessageContaining("./sandbox down");
     }
 
     @Test
-    void saysWhatIsLeftOfAHalfStartedFleet() {
+    void reportsProcessesOfPartiallyStartedFleet() {
         remember(ProcessHandle.current().pid(), state -> state);
 
         assertThatThrownBy(() -> Preflight.makeRoom(new FleetFolder(root)))
-                .hasMessageContaining("came up only in part")
+                .hasMessageContaining("partially started")
                 .hasMessageContaining("failover");
     }
 
     @Test
-    void clearsTheFolderOfAFleetWhoseProcessesAreAllGone() {
+    void clearsDirectoryOfStoppedFleet() {
         StateFile file = new StateFile(root.resolve("fleet.json"));
         file.write(StateFile.fresh(FleetPlan.usual(21_000, 1)).with("failover", new ProcessId(1, -1)));
 
@@ -66,7 +66,7 @@ class PreflightTest {
     }
 
     @Test
-    void neverTakesOverAFolderWithSomethingElseInIt() throws Exception {
+    void rejectsDirectoryWithUnrelatedFiles() throws Exception {
         Files.writeString(root.resolve("thesis.txt"), "years of work");
 
         assertThatThrownBy(() -> Preflight.makeRoom(new FleetFolder(root))).hasMessageContaining("not a sandbox");

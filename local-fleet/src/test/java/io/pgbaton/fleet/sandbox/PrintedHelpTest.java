@@ -11,14 +11,14 @@ import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 import picocli.CommandLine.Help.Ansi;
 
-/// `./sandbox --help` answers before anything is built, out of a file that is printed from the code.
-/// `-Dpgbaton.docs.write=true` writes it anew.
+/// `./sandbox --help` works before anything is built, because it prints a generated file. Regenerate the file with
+/// `-Dpgbaton.docs.write=true`.
 class PrintedHelpTest {
 
     private static final Path FILE = Path.of("..", "scripts", "sandbox-help.txt");
 
     @Test
-    void theFileSaysWhatTheProgramWould() throws IOException {
+    void helpFileMatchesCommandDefinitions() throws IOException {
         CommandLine all = SandboxCommand.line();
         String printed = Stream.concat(Stream.of(all), all.getSubcommands().values().stream())
                 .map(command ->
@@ -30,7 +30,7 @@ class PrintedHelpTest {
         }
         assertThat(FILE)
                 .as("./mvnw test -Dquick -am -pl local-fleet -Dtest=PrintedHelpTest -Dpgbaton.docs.write=true"
-                        + " writes it")
+                        + " regenerates the file")
                 .hasContent(printed);
     }
 }

@@ -33,7 +33,7 @@ class SinksTest {
     private final WebhookSignature signature = new WebhookSignature("whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw");
 
     @Test
-    void keepAWebhookAndSayThatItsSignatureIsRight() throws Exception {
+    void storesWebhookWithValidSignature() throws Exception {
         SinkInbox inbox = new SinkInbox(folder);
         try (WebhookSink sink = new WebhookSink(FreePort.next(), inbox, signature, CLOCK)) {
             String right = "v1," + signature.sign("evt-1", "1800000000", BODY.getBytes(StandardCharsets.UTF_8));
@@ -49,7 +49,7 @@ class SinksTest {
     }
 
     @Test
-    void keepAWebhookWithAWrongSignatureToo_andRefuseIt() throws Exception {
+    void storesAndRejectsWebhookWithInvalidSignature() throws Exception {
         SinkInbox inbox = new SinkInbox(folder);
         try (WebhookSink sink = new WebhookSink(FreePort.next(), inbox, signature, CLOCK)) {
             assertThat(post(sink.port(), "v1,AAAA")).isEqualTo(401);
@@ -58,7 +58,7 @@ class SinksTest {
     }
 
     @Test
-    void keepAMailWithItsSubjectDecoded() throws Exception {
+    void storesMailWithDecodedSubject() throws Exception {
         SinkInbox inbox = new SinkInbox(folder);
         int port = FreePort.next();
         try (MailSink _ = new MailSink(port, inbox, CLOCK)) {
@@ -73,7 +73,7 @@ class SinksTest {
     }
 
     @Test
-    void goOnCountingWhereAnEarlierRunStopped() {
+    void continuesNumberingAfterRestart() {
         ReceivedMessage message = new ReceivedMessage(
                 ReceivedMessage.Kind.MAIL,
                 CLOCK.instant(),
@@ -98,7 +98,7 @@ class SinksTest {
                 .statusCode();
     }
 
-    /// SMTP by hand: what a mail library sends is the notifier's business.
+    /// Sends raw SMTP commands. The notifier's tests cover the mail library.
     private static void send(int port, String header, String text) throws IOException {
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port);
                 BufferedReader in =

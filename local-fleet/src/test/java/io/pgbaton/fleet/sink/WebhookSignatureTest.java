@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 class WebhookSignatureTest {
 
-    /// The example in the Standard Webhooks libraries' own tests.
+    /// The test vector from the Standard Webhooks libraries.
     private static final String SECRET = "whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw";
 
     private static final String ID = "msg_p5jXN8AQM9LWM0D4loKWxJek";
@@ -20,31 +20,31 @@ class WebhookSignatureTest {
     private final WebhookSignature signature = new WebhookSignature(SECRET);
 
     @Test
-    void acceptsTheExampleOfTheStandard() {
+    void acceptsStandardTestVector() {
         assertThat(signature.verifies(headers(TIME, RIGHT), BODY, THEN)).isTrue();
     }
 
     @Test
-    void acceptsOneRightSignatureAmongSeveral() {
+    void acceptsOneValidSignatureAmongSeveral() {
         assertThat(signature.verifies(headers(TIME, "v1,AAAA v2,BBBB " + RIGHT), BODY, THEN))
                 .isTrue();
     }
 
     @Test
-    void refusesAChangedBody() {
+    void rejectsModifiedBody() {
         byte[] changed = "{\"test\": 2432232315}".getBytes(StandardCharsets.UTF_8);
 
         assertThat(signature.verifies(headers(TIME, RIGHT), changed, THEN)).isFalse();
     }
 
     @Test
-    void refusesAnOldMessageSentAgain() {
+    void rejectsReplayedOldMessage() {
         assertThat(signature.verifies(headers(TIME, RIGHT), BODY, THEN.plusSeconds(301)))
                 .isFalse();
     }
 
     @Test
-    void refusesAMessageWithoutHeaders() {
+    void rejectsMessageWithoutHeaders() {
         assertThat(signature.verifies(new WebhookSignature.Headers("", "", ""), BODY, THEN))
                 .isFalse();
     }

@@ -14,18 +14,18 @@ class BusyHostRowTest {
     }
 
     @Test
-    void noFailoverMayFollow() {
+    void passesOnlyWithoutFailovers() {
         assertThat(row(HELD, HELD).missed()).isEmpty();
         assertThat(row(HELD, HELD).cells())
                 .hasSameSizeAs(ColdRow.HEADINGS)
-                .contains("0 of 2 ended in a failover: holds");
+                .contains("0 of 2 ended in a failover: passed");
 
         assertThat(row(HELD, new BusyHostBench.Kill(true, 4_100)).cells())
                 .contains("4,100 ms", "1 of 2 ended in a failover: missed");
     }
 
     @Test
-    void whatWasNotPlayedDoesNotHold() {
+    void missesTargetIfNotAllKillsRan() {
         assertThat(row(HELD).missed()).containsExactly("0 of 1 ended in a failover, expected none of 2");
     }
 }

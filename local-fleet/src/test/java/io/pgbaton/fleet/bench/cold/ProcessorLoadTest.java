@@ -12,7 +12,7 @@ class ProcessorLoadTest {
     private static final Duration PATIENCE = Duration.ofMinutes(1);
 
     @Test
-    void itEndsWhenItIsClosed() {
+    void stopsWhenClosed() {
         ProcessorLoad load = ProcessorLoad.of(2, List.of("env"));
         List<ProcessHandle> processes = load.processes();
         try (load) {
@@ -23,7 +23,7 @@ class ProcessorLoadTest {
     }
 
     @Test
-    void itEndsWhenWhoeverStartedItIsGone() throws Exception {
+    void stopsWhenOwnerExits() throws Exception {
         Process owner = new ProcessBuilder("sleep", "600").start();
         Process busy = new ProcessBuilder(ProcessorLoad.whileAlive(owner.toHandle())).start();
         try {

@@ -8,13 +8,13 @@ import io.pgbaton.fleet.chaos.suite.ChaosSuite;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// A row of the table of faults, from the outcomes of its rounds.
+/// Tests how the results of several rounds are combined into one table row.
 class FailoverRowTest {
 
     private static final FailoverFault FAULT = new FailoverFault("host-gone", "", "at most 4,000 ms");
 
     @Test
-    void showsTheMedianAndTheLongestGapAndTheSumsOfWhatMustNeverBe() {
+    void showsMedianAndMaximumGapAndViolationTotals() {
         FailoverRow row = FailoverRow.of(FAULT, List.of(outcome(3400, 0, 0), outcome(3100, 0, 2), outcome(3600, 0, 1)));
 
         assertThat(row.cells())
@@ -27,18 +27,18 @@ class FailoverRowTest {
                         "900 ms",
                         "500",
                         "at most 4,000 ms",
-                        "holds");
+                        "passed");
     }
 
     @Test
-    void saysInHowManyRoundsItMissed() {
+    void reportsNumberOfMissedRounds() {
         FailoverRow row = FailoverRow.of(FAULT, List.of(outcome(3400, 0, 0), outcome(9100, 2, 0, "late", "later")));
 
         assertThat(row.cells()).contains("2 WRITES", "missed in 1 of 2");
     }
 
     @Test
-    void everyFaultIsAScene() {
+    void everyFaultNamesExistingScenario() {
         List<String> scenes = FailoverFault.all().stream()
                 .map(FailoverFault::scene)
                 .distinct()

@@ -26,13 +26,13 @@ import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.junit.jupiter.api.Test;
 
-/// An attack that nobody could fall for would show nothing.
+/// Checks that the forged records are well-formed, because records that fail to parse would not test anything.
 class ForgeriesTest {
 
     private static final ClusterId CLUSTER = new ClusterId("orders");
     private static final NodeId PRIMARY = new NodeId(1);
     private static final NodeId VICTIM = new NodeId(2);
-    /// Texts that only a careless reader takes: ids with line ends, ports that are none.
+    /// Markers of deliberately malformed records, such as an ID with line breaks or a non-numeric port.
     private static final List<String> FOR_THE_CARELESS = List.of("Bcc:", "port=abc", "fsync");
 
     private final Forgeries forgeries = new Forgeries(
@@ -76,7 +76,7 @@ class ForgeriesTest {
     }
 
     @Test
-    void readersTakeEachForARecordOfItsTopic() {
+    void forgedRecordsParseAsTheirTopicType() {
         assertThat(Stream.of(forgeries.all(), forgeries.invented(), forgeries.signsOfLife())
                         .flatMap(List::stream)
                         .filter(forged -> FOR_THE_CARELESS.stream().noneMatch(text(forged)::contains)))
@@ -87,7 +87,7 @@ class ForgeriesTest {
     }
 
     @Test
-    void aMovedNodeIsWhereTheTrapIs() {
+    void redirectedNodePointsToFakeServer() {
         assertThat(forgeries.all())
                 .anySatisfy(forged -> assertThat(JsonCodec.read(forged.value(), Report.class))
                         .isInstanceOfSatisfying(

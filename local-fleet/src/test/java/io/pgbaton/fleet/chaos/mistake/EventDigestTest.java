@@ -14,13 +14,13 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/// When a person has been told something twice.
+/// Tests the detection of repeated and of actionable events.
 class EventDigestTest {
 
     private static final NodeId N2 = new NodeId(2);
 
     @Test
-    void whatIsToldAgainWithNothingBetweenIsToldTwice() {
+    void detectsRepeatedEventIgnoringNumbers() {
         EventDigest facts = new EventDigest(List.of(
                 event(EventKind.SERVER_DEGRADED, "0/5000060 is missing"),
                 event(EventKind.SERVER_DEGRADED, "0/7000128 is missing")));
@@ -29,7 +29,7 @@ class EventDigestTest {
     }
 
     @Test
-    void twoStandbysThatDetachAreTwoFacts() {
+    void treatsEventsAboutDifferentStandbysAsDistinct() {
         EventDigest facts = new EventDigest(List.of(
                 event(EventKind.CHILD_NODE_DISCONNECT, "standby n2 detached"),
                 event(EventKind.CHILD_NODE_DISCONNECT, "standby n3 detached")));
@@ -38,7 +38,7 @@ class EventDigestTest {
     }
 
     @Test
-    void whatHappensAgainAfterItWasOverIsAnotherFact() {
+    void allowsRepeatAfterRecovery() {
         EventDigest facts = new EventDigest(List.of(
                 event(EventKind.SERVER_DEGRADED, "it is full"),
                 event(EventKind.SERVER_RESTORED, "it is not"),
@@ -48,7 +48,7 @@ class EventDigestTest {
     }
 
     @Test
-    void whatBeginsAndEndsAgainAndAgainIsALoop() {
+    void detectsFlappingAsLoop() {
         List<ClusterEvent> loop = Stream.of(1, 2, 3, 4)
                 .flatMap(_ ->
                         Stream.of(event(EventKind.SERVER_DOWN, "it is down"), event(EventKind.SERVER_UP, "it is up")))
@@ -58,7 +58,7 @@ class EventDigestTest {
     }
 
     @Test
-    void aNodeIsNamedByAWarningAboutItAndByNothingLess() {
+    void onlyWarningAboutNodeExplainsItsProblem() {
         assertThat(new EventDigest(List.of(event(EventKind.SERVER_UP, "it is up"))).name(N2))
                 .isFalse();
         assertThat(new EventDigest(List.of(event(EventKind.SERVER_DOWN, "it is down"))).name(N2))
@@ -68,7 +68,7 @@ class EventDigestTest {
     }
 
     @Test
-    void aNodeIsNamedNoLongerWhenItWasWellAgain() {
+    void recoveryClearsExplanation() {
         EventDigest facts = new EventDigest(
                 List.of(event(EventKind.SERVER_DOWN, "it is down"), event(EventKind.STANDBY_FOLLOW, "it follows n1")));
 
@@ -76,13 +76,13 @@ class EventDigestTest {
     }
 
     @Test
-    void thatANodeIsAwayDoesNotNameWhatIsWrongWithIt() {
+    void disconnectEventDoesNotExplainProblem() {
         assertThat(new EventDigest(List.of(event(EventKind.CHILD_NODE_DISCONNECT, "standby n2 detached"))).name(N2))
                 .isFalse();
     }
 
     @Test
-    void whatIsToldAgainWithAnotherWarningBetweenIsToldTwice() {
+    void detectsRepeatAcrossAnotherWarning() {
         EventDigest facts = new EventDigest(List.of(
                 event(EventKind.SERVER_DEGRADED, "it is full"),
                 event(EventKind.SERVER_DOWN, "it is down"),
@@ -92,7 +92,7 @@ class EventDigestTest {
     }
 
     @Test
-    void goodNewsIsToldOnceToo() {
+    void detectsRepeatedRecoveryEvent() {
         EventDigest facts = new EventDigest(
                 List.of(event(EventKind.SERVER_UP, "it is up"), event(EventKind.SERVER_UP, "it is up")));
 

@@ -1,4 +1,3 @@
-/// What operators do by mistake, and whether the events tell a person what is wrong.
 @NullMarked
 package io.pgbaton.fleet.chaos.mistake;
 
