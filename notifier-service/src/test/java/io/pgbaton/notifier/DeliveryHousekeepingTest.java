@@ -20,11 +20,11 @@ import org.postgresql.ds.PGSimpleDataSource;
 class DeliveryHousekeepingTest {
 
     @Test
-    void oneChoreThatFailsKeepsNoOtherFromBeingDone() throws InterruptedException {
+    void runsRemainingTasksWhenOneFails() throws InterruptedException {
         Database nowhere = new Database(new PGSimpleDataSource());
         BufferedDeliveryLog away =
                 new BufferedDeliveryLog(new DeliveryLog(nowhere, "test"), new DisabledEndpoints(nowhere), () -> {
-                    throw new IllegalStateException("there is no database here");
+                    throw new IllegalStateException("database unavailable");
                 });
         Outbox outbox = new Outbox(
                 (_, _) -> List.of(),
@@ -38,7 +38,7 @@ class DeliveryHousekeepingTest {
                 outbox,
                 List.of(
                         new DeliveryHousekeeping.Chore(1, () -> {
-                            throw new IllegalStateException("it always fails");
+                            throw new IllegalStateException("task failed");
                         }),
                         new DeliveryHousekeeping.Chore(1, done::countDown)));
         housekeeping.start();

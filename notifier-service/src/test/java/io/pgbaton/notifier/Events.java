@@ -50,7 +50,7 @@ public final class Events {
         return Delivery.of(Notice.of(event), subscription, target);
     }
 
-    /// Every kind there is, and one from a newer version, each as it usually is and as long and odd as one can be.
+    /// Returns every event type, plus an unknown one, in typical, oversized and empty variants.
     public static Stream<ClusterEvent> all() {
         Map<String, String> facts = IntStream.range(0, 100)
                 .boxed()

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// What people hear of events, and what programs do, on a real broker and a real database.
+/// Tests incident notifications to email and webhook receivers against a real broker and database.
 @RealKafka
 @RealPostgres
 class IncidentsTest {
@@ -87,7 +87,7 @@ class IncidentsTest {
     }
 
     @Test
-    void aNodeThatComesAndGoesIsToldOnceAndItsEndOnce() {
+    void notifiesFlappingNodeOnceAndResolvesOnce() {
         happens(EventKind.SERVER_DOWN);
         await().atMost(PATIENCE).until(() -> mailbox.messages().size() == 1);
 
@@ -102,11 +102,11 @@ class IncidentsTest {
                 .extracting(mail -> ReceivingMailbox.header(mail, "References"))
                 .containsOnly(ReceivingMailbox.header(mailbox.messages().getFirst(), "References"))
                 .allMatch(incident -> incident.startsWith("<incident.inc_"));
-        assertThat(Set.copyOf(hook.ids())).as("a program hears of everything").hasSize(6);
+        assertThat(Set.copyOf(hook.ids())).as("a webhook receives every event").hasSize(6);
     }
 
     @Test
-    void whatIsOverAtOnceBothersNobody() {
+    void suppressesIncidentResolvedWithinGracePeriod() {
         happens(EventKind.SERVER_DOWN, EventKind.SERVER_UP);
 
         await().atMost(PATIENCE).until(() -> logged("withheld") == 2);
@@ -114,13 +114,13 @@ class IncidentsTest {
     }
 
     @Test
-    void aPlannedSwitchoverPagesNobody() {
+    void suppressesSideEffectsOfPlannedSwitchover() {
         notifier.publish(
                 answering(EventKind.REQUEST_ACCEPTED),
                 Events.of(EventKind.NODE_FENCED, cluster, "gave up term 4"),
                 Events.of(EventKind.CHILD_NODE_DISCONNECT, cluster, "standby n3 detached"),
                 answering(EventKind.STANDBY_SWITCHOVER));
-        // longer than people are spared what does not last
+        // Wait longer than the grace period.
         await().atMost(PATIENCE).until(() -> hook.received().size() == 4);
         await().pollDelay(Duration.ofSeconds(2)).until(() -> true);
         notifier.publish(
@@ -143,7 +143,7 @@ class IncidentsTest {
     }
 
     @Test
-    void aStormIsOneMessageWithAListAndALinkAndEverythingIsInTheLog() throws Exception {
+    void groupsSimultaneousAlertsAndLogsEveryDelivery() throws Exception {
         int clusters = 200;
         notifier.publish(IntStream.range(0, clusters)
                 .mapToObj(i -> Events.of(EventKind.FAILOVER_STARTED, fleet + "-" + i, "primary n1 is lost"))
@@ -155,14 +155,14 @@ class IncidentsTest {
                 .last()
                 .asString()
                 .satisfies(folded -> assertThat(folded.replaceAll("\\R ", " "))
-                        .contains("MANY INCIDENTS: 199 clusters at once: the cluster has lost its primary (199)"));
+                        .contains("MANY INCIDENTS: 199 clusters: the cluster has lost its primary (199)"));
         MimeMultipart parts = (MimeMultipart) mailbox.messages().getLast().getContent();
         assertThat(String.valueOf(parts.getBodyPart(0).getContent()))
-                .contains(fleet + "-17", fleet + "-199", "More: https://pgbaton.example.com/");
+                .contains(fleet + "-17", fleet + "-199", "View in pgbaton: https://pgbaton.example.com/");
     }
 
     @Test
-    void aResolveWaitsForItsTriggerAlsoOverARestart() {
+    void sendsResolutionAfterAlertAcrossRestart() {
         mailbox.rejectNext(3, 450);
         happens(EventKind.FAILOVER_STARTED);
         await().atMost(PATIENCE).until(() -> !hook.received().isEmpty());

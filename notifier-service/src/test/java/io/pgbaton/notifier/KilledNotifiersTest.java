@@ -32,7 +32,7 @@ import org.awaitility.core.ConditionTimeoutException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Two notifiers, one or the other of which is killed fifty times while ten thousand events pass.
+/// Kills one of two notifiers at random, fifty times, while ten thousand events are delivered.
 @RealKafka
 @RealPostgres
 class KilledNotifiersTest {
@@ -51,7 +51,7 @@ class KilledNotifiersTest {
     @TempDir
     private Path folder;
 
-    /// Each cluster loses its primary again and again, and tells two things that the receiver does not take.
+    /// Returns repeated failovers for each cluster, plus two events that the receiver rejects.
     private List<ClusterEvent> events() {
         List<ClusterEvent> events = new ArrayList<>();
         for (int number = 0; number < 2 * PAIRS + 2; number++) {
@@ -99,7 +99,7 @@ class KilledNotifiersTest {
     }
 
     @Test
-    void eachEventArrivesUnderOneIdInOrderOrIsADeadLetter(KafkaBroker broker, PostgresServer postgres)
+    void deliversEachEventInOrderUnderOneIdOrDeadLettersIt(KafkaBroker broker, PostgresServer postgres)
             throws IOException {
         List<ClusterEvent> events = events();
         RunningNotifier bus = new RunningNotifier(broker, postgres.jdbcUrl(), folder, "subscriptions: []");
@@ -119,7 +119,7 @@ class KilledNotifiersTest {
                     (random.nextBoolean() ? first : second).killAndStart();
                 }
                 System.out.printf(
-                        "%d of %d events have arrived when the last is killed%n", accepted.size(), events.size());
+                        "%d of %d events delivered at the last kill%n", accepted.size(), events.size());
                 int welcome = events.size() - refused(events).size();
                 await().atMost(PATIENCE)
                         .untilAsserted(() -> assertThat(new HashSet<>(accepted).size())
@@ -135,17 +135,17 @@ class KilledNotifiersTest {
         assertThat(outOfOrder()).isEmpty();
     }
 
-    /// At any moment, which is not when everything has come to rest.
+    /// Waits for some progress, so that the kill happens in the middle of the work.
     private void awaitSomeMore(int more) {
         int before = accepted.size();
         try {
             await().atMost(Duration.ofSeconds(4)).until(() -> accepted.size() >= before + more);
         } catch (ConditionTimeoutException e) {
-            // so it is killed while it does nothing, or has not begun
+            // The notifier is then killed while it is idle or still starting.
         }
     }
 
-    /// What the log has, for whoever has to find out why something is missing.
+    /// Summarizes the delivery log for failure messages.
     private String logged(PostgresServer postgres) {
         return postgres.query(
                 "SELECT string_agg(n, '; ') FROM (SELECT concat_ws(' ', state, turn, claimed_by, count(*),"
@@ -170,7 +170,7 @@ class KilledNotifiersTest {
         return dead;
     }
 
-    /// What ended an incident before its beginning had arrived.
+    /// Returns the resolutions that arrived before their opening event.
     private List<String> outOfOrder() {
         Map<String, Integer> first = new HashMap<>();
         int place = 0;

@@ -5,7 +5,7 @@ import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
 import org.postgresql.ds.PGSimpleDataSource;
 
-/// The history database with the notifier's tables in it.
+/// Creates the notifier's tables in a test database.
 public final class MigratedDatabase {
 
     private MigratedDatabase() {}

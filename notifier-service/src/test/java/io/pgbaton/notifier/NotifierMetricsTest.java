@@ -46,9 +46,9 @@ class NotifierMetricsTest {
         return get("/metrics").body();
     }
 
-    /// Some are there from the first delivery on.
+    /// Some metrics appear only after the first delivery.
     @Test
-    void aScraperFindsNothingWrongAndTheDocumentationHasThem() throws IOException, InterruptedException {
+    void exposesValidAndDocumentedMetrics() throws IOException, InterruptedException {
         await().atMost(PATIENCE).until(() -> get("/q/health/ready").statusCode() == 200);
         try (KafkaProducer<byte[], byte[]> producer = new KafkaProducer<>(
                 Map.of("bootstrap.servers", System.getProperty(ServiceTestResources.SERVERS)),

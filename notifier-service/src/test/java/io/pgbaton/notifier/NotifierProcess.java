@@ -7,14 +7,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 
-/// A notifier in a JVM of its own, so that it can be killed. Started again, it is the same instance.
+/// Runs a notifier in a separate JVM so that it can be killed. It keeps its instance name across restarts.
 final class NotifierProcess implements AutoCloseable {
 
     private final List<String> words;
     private final Path log;
     private Process process;
 
-    /// `folder` has its subscriptions and its log.
+    /// Starts the process. `directory` holds its subscriptions file and its output.
     NotifierProcess(String servers, String jdbcUrl, String group, Path folder) {
         this.log = folder.resolve("notifier.log");
         this.words = List.of(
@@ -43,7 +43,7 @@ final class NotifierProcess implements AutoCloseable {
         }
     }
 
-    /// SIGKILL, and a new one in its place.
+    /// Sends SIGKILL and starts a new process.
     void killAndStart() {
         close();
         process = started();
@@ -62,9 +62,9 @@ final class NotifierProcess implements AutoCloseable {
             notifier.with("group", arguments[2])
                     .with("instance", instance)
                     .with("look-back", "10m")
-                    // whoever is killed again and again still has attempts left
+                    // Enough attempts to survive repeated kills.
                     .with("retry.waits", "0s,300ms,300ms,1s,1s,2s,2s,5s,5s,10s,10s,1m,5m,10m")
-                    // its partitions wait for it, as long as it is not away for too long
+                    // Static membership keeps the partition assignment across a short restart.
                     .withChannel("group.instance.id", instance)
                     .pooled()
                     .start();

@@ -39,10 +39,10 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
-/// The service as Quarkus runs it: its configuration, its HTTP interface, its health and its metrics.
+/// Tests the configuration, REST API, health checks and metrics under Quarkus.
 @QuarkusTest
 @QuarkusTestResource(value = ServiceTestResources.class, restrictToAnnotatedClass = true)
-// who counts deliveries comes before others make any
+// The test that counts deliveries must run first.
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class NotifierServiceTest {
 
@@ -53,7 +53,7 @@ class NotifierServiceTest {
 
     private final HttpClient http = HttpClient.newHttpClient();
 
-    /// The exporter ends its labels with a comma, which the format allows.
+    /// Strips the trailing comma that the exporter writes after labels.
     private String metrics() {
         return get("/metrics").body().replace(",}", "}");
     }
@@ -91,7 +91,7 @@ class NotifierServiceTest {
     }
 
     @Test
-    void subscriptionsAreMadeChangedAndRemoved() {
+    void createsUpdatesAndDeletesSubscriptions() {
         await().atMost(PATIENCE).until(() -> get("/api/v1/silences").statusCode() == 200);
         String tag = get("/api/v1/subscriptions").headers().firstValue("ETag").orElseThrow();
 
@@ -108,7 +108,7 @@ class NotifierServiceTest {
         HttpResponse<String> made = change("PUT", "/team", "{\"to\":{\"topic\":\"t\"}}", tag);
         assertThat(made.statusCode()).as(made.body()).isEqualTo(200);
         assertThat(change("PUT", "/team", "{\"to\":{\"topic\":\"u\"}}", tag).statusCode())
-                .as("of an edition that is over")
+                .as("stale edition")
                 .isEqualTo(412);
         assertThat(get("/api/v1/subscriptions").body())
                 .contains("{\"name\":\"all\",\"from\":\"file\"", "\"from\":\"rest\",\"to\":[\"topic:t\"]");
@@ -117,7 +117,7 @@ class NotifierServiceTest {
     }
 
     @Test
-    void aFileOfManyLinesIsChecked() {
+    void validatesMultiLineFile() {
         await().atMost(PATIENCE).until(() -> get("/api/v1/silences").statusCode() == 200);
 
         assertThat(change(
@@ -140,7 +140,7 @@ class NotifierServiceTest {
 
     @Test
     @Order(1)
-    void anEventIsDeliveredLoggedAndCounted() throws IOException {
+    void deliversLogsAndCountsEvent() throws IOException {
         await().atMost(PATIENCE).until(() -> get("/q/health/ready").statusCode() == 200);
         ClusterEvent event = Events.failover("service-test");
 
@@ -171,15 +171,15 @@ class NotifierServiceTest {
     }
 
     @Test
-    void aWrongLimitIsRefusedInOneLine() {
+    void rejectsInvalidLimit() {
         HttpResponse<String> answer = get("/api/v1/deliveries?limit=many");
 
         assertThat(answer.statusCode()).isEqualTo(400);
-        assertThat(answer.body()).contains("\"error\":\"limit=many is out of range: 1 to 1000\"");
+        assertThat(answer.body()).contains("\"error\":\"limit=many must be between 1 and 1000\"");
     }
 
     @Test
-    void anEventThatNobodyCanNameHasNoDeliveries() {
+    void returnsNoDeliveriesForUnprintableEventFilter() {
         await().atMost(PATIENCE)
                 .untilAsserted(() ->
                         assertThat(get("/api/v1/deliveries?event=%00").body()).isEqualTo("[]"));
@@ -190,7 +190,7 @@ class NotifierServiceTest {
     }
 
     @Test
-    void anIncidentIsDeclaredOverOnce() throws IOException {
+    void resolvesIncidentManuallyOnlyOnce() throws IOException {
         await().atMost(PATIENCE).until(() -> get("/q/health/ready").statusCode() == 200);
         publish(Events.of(EventKind.SERVER_DOWN, "declared-over", "so it is"));
         await().atMost(PATIENCE).until(() -> get("/api/v1/incidents").body().contains("declared-over"));
@@ -201,12 +201,12 @@ class NotifierServiceTest {
                 .isEqualTo(200);
 
         await().atMost(PATIENCE).until(() -> !get("/api/v1/incidents").body().contains(id));
-        assertThat(get("/api/v1/incidents?all=true").body()).contains("says that this is over: so it is");
+        assertThat(get("/api/v1/incidents?all=true").body()).contains("resolved this incident: so it is");
         assertThat(ask("POST", resolve, "{\"by\":\"alice\"}", "", "").statusCode())
                 .isEqualTo(409);
     }
 
-    /// The ids of all pages, by their links.
+    /// Collects the IDs of all pages by following the `Link` headers.
     private List<String> all(String first) throws IOException {
         List<String> ids = new ArrayList<>();
         Optional<String> next = Optional.of(first);
@@ -221,7 +221,7 @@ class NotifierServiceTest {
     }
 
     @Test
-    void listsGoOnPageByPageAndAreNotSentTwice() throws IOException {
+    void paginatesListsAndHonorsIfNoneMatch() throws IOException {
         await().atMost(PATIENCE).until(() -> get("/q/health/ready").statusCode() == 200);
         for (String standby : List.of("a", "b", "c", "d", "e")) {
             publish(Events.of(EventKind.CHILD_NODE_DISCONNECT, "service-test", "standby " + standby + " detached"));
@@ -245,7 +245,7 @@ class NotifierServiceTest {
     }
 
     @Test
-    void theDatabaseOfANewerVersionIsUsedAsItIs() throws SQLException {
+    void acceptsSchemaOfNewerVersion() throws SQLException {
         Flyway flyway = CDI.current().select(Flyway.class).get();
         flyway.migrate();
         Configuration settings = flyway.getConfiguration();

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The whole notifier on a real broker and a real database, with real receivers.
+/// Tests the whole notifier against a real broker, database and receivers.
 @RealKafka
 @RealPostgres
 class NotifierTest {
@@ -84,7 +84,7 @@ class NotifierTest {
         mailbox.close();
     }
 
-    /// None while the database or its tables are not there.
+    /// Counts deliveries in this state. Returns 0 if the table does not exist yet.
     private long logged(String state) {
         if (postgres.query("SELECT to_regclass('notifier.deliveries')").isEmpty()) {
             return 0;
@@ -94,7 +94,7 @@ class NotifierTest {
     }
 
     @Test
-    void anEventIsMailedPostedAndRecorded() {
+    void emailsPostsAndRecordsEvent() {
         notifier.publish(Events.failover(cluster));
 
         await().atMost(PATIENCE).untilAsserted(() -> {
@@ -110,7 +110,7 @@ class NotifierTest {
     }
 
     @Test
-    void aReceiverThatFailsFirstSeesTheSameIdEachTime() {
+    void retriesWithSameDeliveryId() {
         hook.failFirst(3, 500);
         mailbox.rejectNext(2, 450);
 
@@ -127,7 +127,7 @@ class NotifierTest {
     }
 
     @Test
-    void nothingIsLostWhenTheNotifierRestartsWhileTheReceiverIsDown() {
+    void losesNothingOnRestartWhileReceiverIsDown() {
         hook.behave(_ -> ReceivingHook.Answer.of(503));
         notifier.publish(Events.failover(cluster), Events.of(EventKind.NODE_REJOIN, cluster, "n1 is back"));
         await().atMost(PATIENCE)
@@ -149,7 +149,7 @@ class NotifierTest {
     }
 
     @Test
-    void aFailoverIsToldWhileTheDatabaseIsAwayAndRecordedAfterwards() {
+    void deliversDuringDatabaseOutageAndRecordsAfterwards() {
         postgres.stop(StopMode.IMMEDIATE);
         notifier.publish(Events.failover(cluster));
 
@@ -165,7 +165,7 @@ class NotifierTest {
     }
 
     @Test
-    void aDatabaseThatHangsHoldsNoFailoverBack() {
+    void deliversWhileDatabaseHangs() {
         postgres.pause();
         try {
             notifier.publish(Events.failover(cluster));
@@ -184,7 +184,7 @@ class NotifierTest {
     }
 
     @Test
-    void whatIsUndeliveredWhileTheDatabaseIsAwayComesAgainAfterARestart() {
+    void redeliversAfterRestartDuringDatabaseOutage() {
         hook.behave(_ -> ReceivingHook.Answer.of(500));
         postgres.stop(StopMode.IMMEDIATE);
         notifier.publish(Events.failover(cluster));
@@ -196,7 +196,7 @@ class NotifierTest {
         int before = hook.received().size();
         notifier.start();
 
-        // the event's mail may come twice, since nobody could write down that it was sent; under the same id
+        // The email may arrive twice, with the same ID, because its delivery could not be recorded.
         await().atMost(PATIENCE).until(() -> hook.received().size() > before);
         assertThat(hook.ids()).containsOnly(hook.ids().getFirst());
         assertThat(mailbox.ids()).containsOnly(mailbox.ids().getFirst());
@@ -206,7 +206,7 @@ class NotifierTest {
     }
 
     @Test
-    void aFullMemoryLeavesTheRestOnTheBusUntilTheDatabaseIsBack() {
+    void pausesConsumptionWhenMemoryIsFullDuringDatabaseOutage() {
         notifier.stop();
         notifier.with("memory-limit", "10")
                 .with("retry.waits", "0s,1s,3s,3s,3s,3s,3s,3s,3s,3s,3s,3s")
@@ -228,7 +228,7 @@ class NotifierTest {
     }
 
     @Test
-    void recordsThatAreNoEventsArePassedOverAndUnknownKindsAreTold() {
+    void skipsMalformedRecordsAndDeliversUnknownEventTypes() {
         notifier.publish(cluster, "not json".getBytes(StandardCharsets.UTF_8));
         notifier.publish(cluster, "{\"id\":\"x\"}".getBytes(StandardCharsets.UTF_8));
         notifier.publish(Events.ofKind("moon_eclipsed", Severity.WARNING, cluster));
@@ -241,14 +241,14 @@ class NotifierTest {
     }
 
     @Test
-    void aRefusedDeliveryGoesToTheDeadLettersAndTheOthersAreTold() {
+    void deadLettersRefusedDeliveryAndNotifiesOtherReceivers() {
         hook.behave(_ -> ReceivingHook.Answer.of(403));
         notifier.publish(Events.failover(cluster));
 
-        // the mailbox hears of the failover, and that the hook did not
+        // One email for the failover and one for the failed webhook.
         await().atMost(PATIENCE).until(() -> mailbox.messages().size() == 2);
         assertThat(ReceivingMailbox.header(mailbox.messages().getLast(), "Subject"))
-                .contains("NOT NOTIFIED");
+                .contains("DELIVERY FAILED");
         assertThat(notifier.read(Topic.DEAD_LETTERS, cluster))
                 .singleElement()
                 .asString()
@@ -258,19 +258,19 @@ class NotifierTest {
     }
 
     @Test
-    void receiversThatAreAllDeadReportEachOtherOnceAndNoMore() {
+    void failingReceiversReportEachOtherOnlyOnce() {
         hook.behave(_ -> ReceivingHook.Answer.of(400));
         mailbox.rejectNext(1000, 550);
         notifier.publish(Events.failover(cluster));
 
-        // two for the failover, and one for each report to the other
+        // Two for the failover, and one for each report to the other receiver.
         await().atMost(PATIENCE).untilAsserted(() -> assertThat(logged("dead")).isEqualTo(4));
         await().during(Duration.ofSeconds(3)).atMost(PATIENCE).until(() -> logged("dead") == 4);
         assertThat(notifier.read(Topic.EVENTS, cluster)).hasSize(3);
     }
 
     @Test
-    void anEndpointThatIsGoneGetsNothingMore() {
+    void disablesReceiverThatRespondsGone() {
         hook.behave(_ -> ReceivingHook.Answer.of(410));
         notifier.publish(Events.failover(cluster));
         await().atMost(PATIENCE).until(() -> logged("dead") == 1);
@@ -285,7 +285,7 @@ class NotifierTest {
     }
 
     @Test
-    void aReceiverThatAsksForAPauseGetsIt() {
+    void honorsRetryAfter() {
         hook.behave(_ -> hook.received().size() == 1
                 ? new ReceivingHook.Answer(429, Map.of("Retry-After", "3"))
                 : ReceivingHook.Answer.of(200));
@@ -300,7 +300,7 @@ class NotifierTest {
     }
 
     @Test
-    void whoKeepsFailingIsReplacedByAnotherAndTriedOn() {
+    void notifiesFallbackAndKeepsRetrying() {
         notifier.subscribe("""
                 subscriptions:
                   - name: program
@@ -325,7 +325,7 @@ class NotifierTest {
     }
 
     @Test
-    void partitionsThatAreAddedMeanwhileSilenceNobody() {
+    void consumesPartitionsAddedAtRuntime() {
         KafkaTopics.moveByAddingPartitions(broker.bootstrapServers(), cluster);
         notifier.publish(Events.failover(cluster));
 
@@ -333,7 +333,7 @@ class NotifierTest {
     }
 
     @Test
-    void aClustersEventsComeInTheirOrder() {
+    void deliversClusterEventsInOrder() {
         hook.failFirst(2, 500);
         notifier.publish(IntStream.range(0, 20)
                 .mapToObj(i -> Events.of(EventKind.SERVER_UP, cluster, "number <" + i + ">"))
@@ -347,7 +347,7 @@ class NotifierTest {
     }
 
     @Test
-    void aChangedFileIsUsedAndABrokenOneIsNot() {
+    void reloadsValidFileAndIgnoresInvalidOne() {
         notifier.subscribe("subscriptions: [{name: broken, to: nowhere}]");
         notifier.publish(Events.failover(cluster));
         await().atMost(PATIENCE).until(() -> mailbox.messages().size() == 1);

@@ -25,7 +25,7 @@ import java.util.Set;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.common.TopicPartition;
 
-/// The channel `events` without Quarkus: SmallRye's own client, with the settings that the service has for it.
+/// Runs the `events` channel without Quarkus, using SmallRye's client and the service's settings.
 final class PlainChannel implements EventsSource, AutoCloseable {
 
     private static final String PREFIX = "mp.messaging.incoming." + NotifierChannel.NAME + ".";

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Two replicas of the real Alertmanager, and the notifier beside them.
+/// Tests the notifier against two real Alertmanager replicas.
 @RealKafka
 @RealPostgres
 class RealAlertmanagerTest {
@@ -79,7 +79,7 @@ class RealAlertmanagerTest {
     }
 
     @Test
-    void whatIsWrongFiresAtEveryReplicaAlsoAfterARestartAndIsResolved() {
+    void firesOnEveryReplicaAfterRestartAndResolves() {
         notifier.publish(Events.of(EventKind.SERVER_DOWN, cluster, "the server is crashed"));
         await().atMost(PATIENCE).untilAsserted(() -> {
             assertThat(first.firing(cluster)).containsExactly("PgbatonNodeDown");
@@ -97,7 +97,7 @@ class RealAlertmanagerTest {
     }
 
     @Test
-    void aSilenceIsTheSameOnBothSides() throws LogUnavailable {
+    void synchronizesSilencesInBothDirections() throws LogUnavailable {
         Instant until = Instant.now().plusSeconds(7_200).truncatedTo(ChronoUnit.SECONDS);
         SilenceTable here = notifier.operations().silences();
         Silence silence = new Silence(

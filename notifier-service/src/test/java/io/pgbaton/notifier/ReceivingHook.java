@@ -18,7 +18,7 @@ import java.util.function.Function;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
-/// A webhook receiver over real HTTP that checks signatures as its owner would, from the specification alone.
+/// A real HTTP webhook receiver that verifies signatures independently of the production code.
 public final class ReceivingHook implements AutoCloseable {
 
     public static final String SECRET = "whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw";
@@ -44,7 +44,7 @@ public final class ReceivingHook implements AutoCloseable {
 
     public record Received(String id, String timestamp, String signature, String contentType, String body) {
 
-        /// As the specification of Standard Webhooks tells a receiver to do it.
+        /// Verifies the signature as the Standard Webhooks specification describes.
         public boolean isSignedWith(String secret) {
             try {
                 byte[] key = Base64.getDecoder().decode(secret.substring("whsec_".length()));

@@ -16,7 +16,7 @@ import org.subethamail.smtp.MessageHandler;
 import org.subethamail.smtp.RejectException;
 import org.subethamail.smtp.server.SMTPServer;
 
-/// A real SMTP server that keeps what it gets.
+/// A real SMTP server that stores the messages it receives.
 public final class ReceivingMailbox implements AutoCloseable {
 
     private final List<byte[]> raw = new CopyOnWriteArrayList<>();

@@ -74,7 +74,7 @@ class ReplacedTopicTest {
     }
 
     @Test
-    void twoRunningNotifiersResumeAfterKafkaComesBackEmpty() {
+    void runningNotifiersResumeAfterKafkaLosesItsData() {
         start("second");
 
         broker.close();
@@ -87,7 +87,7 @@ class ReplacedTopicTest {
     }
 
     @Test
-    void aRunningNotifierReadsALongerNewLogFromItsBeginning() throws Exception {
+    void readsLongerReplacementTopicFromBeginning() throws Exception {
         recreateTopic();
         publishLongerLog();
 
@@ -96,7 +96,7 @@ class ReplacedTopicTest {
     }
 
     @Test
-    void aNewLogIsDetectedAtStartup() throws Exception {
+    void detectsReplacementTopicAtStartup() throws Exception {
         stopAll();
         recreateTopic();
         publishLongerLog();
@@ -107,7 +107,7 @@ class ReplacedTopicTest {
     }
 
     @Test
-    void withoutAStoredTopicIdAnOffsetBeyondTheEndRevealsANewLog() throws Exception {
+    void detectsReplacementByOffsetWithoutStoredTopicId() throws Exception {
         stopAll();
         removeTopicIds();
         recreateTopic();
@@ -119,7 +119,7 @@ class ReplacedTopicTest {
     }
 
     @Test
-    void withoutAStoredTopicIdAnUnchangedLogIsContinued() throws Exception {
+    void continuesUnchangedTopicWithoutStoredTopicId() throws Exception {
         stopAll();
         removeTopicIds();
         notifier.publish(event(EventKind.SERVER_UP));

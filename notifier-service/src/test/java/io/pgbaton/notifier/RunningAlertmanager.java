@@ -23,7 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// Prometheus's Alertmanager as its makers have it: one replica, which tells `receiver` of each alert at once.
+/// Runs one real Alertmanager replica that forwards every alert to `receiver` immediately.
 final class RunningAlertmanager implements AutoCloseable {
 
     private static final List<String> NAMES = List.of("prometheus-alertmanager", "alertmanager");
@@ -34,7 +34,7 @@ final class RunningAlertmanager implements AutoCloseable {
     private final List<String> command;
     private Process process;
 
-    /// `peer` is the gossip port of another replica, or 0; `gossip` its own.
+    /// Starts the replica. `gossip` is its cluster port, and `peer` is another replica's port or 0.
     RunningAlertmanager(Path folder, String receiver, int gossip, int peer) {
         this.folder = folder;
         this.port = FreePort.next();
@@ -65,7 +65,7 @@ final class RunningAlertmanager implements AutoCloseable {
                         .anyMatch(path -> Files.isExecutable(Path.of(path, name))))
                 .findFirst()
                 .orElseThrow(() -> new AssertionError(
-                        "there is no Alertmanager on the PATH: install the package prometheus-alertmanager"));
+                        "Alertmanager is not on the PATH; install the package prometheus-alertmanager"));
     }
 
     private Process started() {
@@ -92,7 +92,7 @@ final class RunningAlertmanager implements AutoCloseable {
         }
     }
 
-    /// Comes back without anything that it knew.
+    /// Restarts the replica with empty storage.
     void restartEmpty() {
         close();
         process = started();
@@ -123,7 +123,7 @@ final class RunningAlertmanager implements AutoCloseable {
         }
     }
 
-    /// The names of alerts about this cluster that fire.
+    /// Returns the names of the firing alerts for this cluster.
     List<String> firing(String cluster) {
         List<String> names = new ArrayList<>();
         json("/api/v2/alerts?filter=cluster%3D%22" + cluster + "%22")
@@ -131,7 +131,7 @@ final class RunningAlertmanager implements AutoCloseable {
         return names;
     }
 
-    /// The state of each silence, its maker and what it is for.
+    /// Describes each silence by its state, creator, comment and end time.
     List<String> silences() {
         List<String> silences = new ArrayList<>();
         json("/api/v2/silences")
@@ -143,7 +143,7 @@ final class RunningAlertmanager implements AutoCloseable {
         return silences;
     }
 
-    /// Makes one, and answers its id.
+    /// Creates a silence and returns its ID.
     String silence(String matchers, Instant until, String by, String comment) {
         String body = """
                 {"matchers":[%s],"startsAt":"%s","endsAt":"%s","createdBy":"%s","comment":"%s"}

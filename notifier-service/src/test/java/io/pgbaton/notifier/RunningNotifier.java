@@ -44,8 +44,8 @@ import org.flywaydb.core.Flyway;
 import org.postgresql.Driver;
 import org.postgresql.ds.PGSimpleDataSource;
 
-/// The notifier of one test: real broker, real database, a group of its own, and subscriptions that name only
-/// its own clusters, so that tests can share the broker.
+/// Runs a notifier for one test against a real broker and database. It has a unique consumer group and subscribes
+/// only to the test's clusters, so tests can share the broker.
 final class RunningNotifier implements AutoCloseable {
 
     private static final int PARTITIONS = 4;
@@ -88,19 +88,19 @@ final class RunningNotifier implements AutoCloseable {
         return this;
     }
 
-    /// With connections that are used again, as the service has them.
+    /// Uses a connection pool, as the service does.
     RunningNotifier pooled() {
         pooled = true;
         return this;
     }
 
-    /// For the client of the channel that events come in by.
+    /// Overrides a setting of the events channel's consumer.
     RunningNotifier withChannel(String key, String value) {
         channelSettings.put(key, value);
         return this;
     }
 
-    /// A variable of its environment, that the subscriptions may refer to.
+    /// Sets an environment variable that the subscriptions can reference.
     RunningNotifier environment(String name, String value) {
         environment.put(name, value);
         return this;
@@ -223,7 +223,8 @@ final class RunningNotifier implements AutoCloseable {
 
     private KafkaProducer<byte[], byte[]> producer() {
         return new KafkaProducer<>(
-                // a new topic may refuse the first batch and accept the second, which blocks an idempotent producer
+                // A new topic may refuse the first batch and accept the second, which blocks an idempotent
+                // producer.
                 Map.of("bootstrap.servers", servers, "acks", "all", "max.in.flight.requests.per.connection", 1),
                 new ByteArraySerializer(),
                 new ByteArraySerializer());
@@ -234,12 +235,12 @@ final class RunningNotifier implements AutoCloseable {
                 new ProducerRecord<>(Topic.EVENTS.topicName(), key.getBytes(StandardCharsets.UTF_8), value));
     }
 
-    /// The values on a topic whose key is this cluster.
+    /// Returns the values of the topic's records that are keyed by this cluster.
     List<String> read(Topic topic, String cluster) {
         return read(topic, cluster::equals);
     }
 
-    /// The values on a topic whose key is one of these clusters.
+    /// Returns the values of the topic's records whose key matches.
     List<String> read(Topic topic, Predicate<String> clusters) {
         List<String> found = new ArrayList<>();
         try (KafkaConsumer<byte[], byte[]> consumer = new KafkaConsumer<>(

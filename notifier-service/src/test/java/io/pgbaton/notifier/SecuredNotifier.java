@@ -28,14 +28,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// A notifier that asks who calls, and whose receivers all fail and repeat what they were sent.
+/// A notifier with authentication enabled, whose receivers all fail and echo the request.
 public final class SecuredNotifier implements QuarkusTestResourceLifecycleManager {
 
     static final String TOKEN = "pgbaton.test.token";
     static final String FOLDER = "pgbaton.test.notifier";
     static final String LOG = "pgbaton.test.log";
 
-    /// Each is a file of this name.
+    /// The secrets, by the name of the file that holds each one.
     static final Map<String, String> SECRETS = Map.of(
             "pagerduty", "PAGERDUTYSECRET0PAGERDUTYSECRET0",
             "pagerduty-webhook", "pagerduty-webhook-secret",
@@ -131,7 +131,7 @@ public final class SecuredNotifier implements QuarkusTestResourceLifecycleManage
                 """.replace("PORT", port));
     }
 
-    /// As a receiver does that wants to be helpful.
+    /// Echoes the request, including its secrets, in an error response.
     private static void repeat(HttpExchange exchange) throws IOException {
         String sent =
                 exchange.getRequestURI() + " " + exchange.getRequestHeaders().getFirst("Authorization") + " "

@@ -35,7 +35,7 @@ import org.eclipse.microprofile.config.ConfigProvider;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/// The service as Quarkus runs it, with a login.
+/// Tests the service under Quarkus with authentication enabled.
 @QuarkusTest
 @QuarkusTestResource(value = SecuredNotifier.class, restrictToAnnotatedClass = true)
 class SecuredNotifierTest {
@@ -81,7 +81,7 @@ class SecuredNotifierTest {
     }
 
     @Test
-    void whoSilencesIsNamedByHisLogin() {
+    void attributesSilenceToAuthenticatedUser() {
         awaitLog();
         String silence = "{\"clusters\":\"orders\",\"until\":\"" + Instant.now().plusSeconds(60)
                 + "\",\"by\":\"mallory\",\"reason\":\"new disks\"}";
@@ -94,7 +94,7 @@ class SecuredNotifierTest {
     }
 
     @Test
-    void whatPagerDutyAndSlackSendNeedsNoLoginButASignature() {
+    void callbacksRequireSignatureInsteadOfLogin() {
         awaitLog();
         String pressed = Signed.pressed("take_on", "inc_0");
         String now = Long.toString(Instant.now().getEpochSecond());
@@ -121,7 +121,7 @@ class SecuredNotifierTest {
                 .isEqualTo(401);
         assertThat(ask("POST", "/api/v1/silences", pressed, "Content-Type", FORM)
                         .statusCode())
-                .as("forms are for nobody else")
+                .as("only the Slack callback accepts forms")
                 .isEqualTo(415);
     }
 
@@ -151,7 +151,7 @@ class SecuredNotifierTest {
     }
 
     @Test
-    void noSecretIsShownWhateverFails() throws Exception {
+    void neverExposesSecretsWhenDeliveriesFail() throws Exception {
         await().atMost(PATIENCE).until(() -> ask("GET", "/q/health/ready", "").statusCode() == 200);
         awaitLog();
         happens();
@@ -159,7 +159,7 @@ class SecuredNotifierTest {
         await().atMost(PATIENCE)
                 .untilAsserted(
                         () -> assertThat(asAlice("GET", deaths, "").body().split("\"state\":\"dead\"", -1))
-                                .as("receivers that were given up, and one more")
+                                .as("number of dead deliveries plus one")
                                 .hasSize(8));
 
         Map<String, String> places = new HashMap<>();
@@ -180,7 +180,7 @@ class SecuredNotifierTest {
         }
 
         assertThat(places).hasSize(4 + 2 * 7);
-        assertThat(places.get("deliveries")).as("what they repeat").contains("***");
+        assertThat(places.get("deliveries")).as("echoed secrets").contains("***");
         places.forEach((place, text) -> SecuredNotifier.SECRETS
                 .values()
                 .forEach(secret -> assertThat(text)

@@ -15,7 +15,7 @@ import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 
-/// Broker, database, receiver and subscriptions for the service under Quarkus.
+/// Provides the broker, database, receiver and subscriptions for Quarkus tests.
 public class ServiceTestResources implements QuarkusTestResourceLifecycleManager {
 
     static final String SERVERS = "io.pgbaton.notifier.test.servers";

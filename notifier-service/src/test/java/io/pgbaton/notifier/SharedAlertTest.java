@@ -21,7 +21,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Many clusters are one alert in PagerDuty, and whoever comes after the notifier that opened it closes it.
+/// Tests that a grouped PagerDuty alert is resolved by the successor of the notifier that opened it.
 @RealKafka
 @RealPostgres
 class SharedAlertTest {
@@ -72,7 +72,7 @@ class SharedAlertTest {
     }
 
     @Test
-    void isClosedByTheNextNotifier(KafkaBroker broker, PostgresServer postgres) {
+    void nextNotifierResolvesGroupedAlert(KafkaBroker broker, PostgresServer postgres) {
         try (ReceivingHook pager = new ReceivingHook()) {
             try (RunningNotifier first = notifier(broker, postgres, pager)) {
                 first.publish(all(EventKind.FAILOVER_STARTED));

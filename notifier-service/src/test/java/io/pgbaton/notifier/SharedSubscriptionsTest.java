@@ -21,7 +21,7 @@ import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// What is subscribed through REST is the same at all notifiers, whatever each has in its file.
+/// Tests that API-managed subscriptions are the same on all notifiers, regardless of their files.
 @RealKafka
 @RealPostgres
 class SharedSubscriptionsTest {
@@ -65,7 +65,7 @@ class SharedSubscriptionsTest {
     }
 
     @Test
-    void whatIsMadeAtOneIsInForceAtAllAndOutlivesTheDatabase(KafkaBroker broker, PostgresServer postgres)
+    void propagatesToAllInstancesAndSurvivesDatabaseLoss(KafkaBroker broker, PostgresServer postgres)
             throws Exception {
         try (ReceivingHook hook = new ReceivingHook()) {
             String team =
@@ -100,15 +100,15 @@ class SharedSubscriptionsTest {
     }
 
     @Test
-    void whatIsWrongChangesNothing(KafkaBroker broker, PostgresServer postgres) throws Exception {
+    void rejectsInvalidChangeWithoutEffect(KafkaBroker broker, PostgresServer postgres) throws Exception {
         try (RunningNotifier one = notifier(broker, postgres.jdbcUrl(), "one").start()) {
             await().atMost(PATIENCE).until(one::isReady);
 
             assertThatThrownBy(() -> write(one, ANY, "one", "to: {topic: t}"))
                     .isInstanceOf(InvalidSubscriptions.class)
-                    .hasMessageContaining("shared.one.name: \"one\" is the name of an earlier one");
+                    .hasMessageContaining("shared.one.name: \"one\" is already the name of another subscription");
             assertThatThrownBy(() -> write(one, ANY, "spy", "to: {post: 'https://x.example/', text: '${env:PATH}'}"))
-                    .hasMessageContaining("may not refer to PATH: shared-secrets");
+                    .hasMessageContaining("may not reference PATH; add it to shared-secrets");
             assertThatThrownBy(() -> write(one, ANY, "spy", "to: {command: id}"))
                     .hasMessageContaining("unknown key \"command\"");
             assertThat(names(one)).contains("one").doesNotContain("spy");

@@ -18,7 +18,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A thousand clusters lose their primaries in one second, and get new ones.
+/// Simulates a thousand clusters that lose their primaries within one second and then fail over.
 @RealKafka
 @RealPostgres
 class StormDrillTest {
@@ -68,7 +68,7 @@ class StormDrillTest {
     }
 
     @Test
-    void peopleGetThreeMessagesAtMostAndEverythingIsInTheLog(KafkaBroker broker, PostgresServer postgres) {
+    void sendsAtMostThreeMessagesAndLogsEveryDelivery(KafkaBroker broker, PostgresServer postgres) {
         try (ReceivingHook people = new ReceivingHook();
                 ReceivingHook program = new ReceivingHook();
                 ReceivingMailbox mailbox = new ReceivingMailbox();
@@ -109,7 +109,7 @@ class StormDrillTest {
                     people.received().size() - 1,
                     program.received().size(),
                     (usedBytes() - before) >> 20);
-            // a machine that has other things to do is slow with a single page, too
+            // Scale the limit by the baseline, because a loaded machine is also slow with a single alert.
             assertThat(first).isLessThan(Collections.max(List.of(FIRST_PAGE, single.multipliedBy(SLOWER))));
             assertThat(mailbox.messages()).hasSizeLessThanOrEqualTo(MOST_PAGES + 1);
             assertThat(people.received()).hasSizeLessThanOrEqualTo(MOST_PAGES + 1);

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The programs and files of docs/subscribe.md, as they stand there.
+/// Runs the example programs and files of the manual's page on consuming events.
 @RealKafka
 @RealPostgres
 class SubscribeGuideTest {
@@ -50,7 +50,7 @@ class SubscribeGuideTest {
     }
 
     private static String file(String name) {
-        return Objects.requireNonNull(FILES.get(name), name + " stands in docs/subscribe.md");
+        return Objects.requireNonNull(FILES.get(name), name + " is missing from the page on consuming events");
     }
 
     @AfterEach
@@ -58,7 +58,7 @@ class SubscribeGuideTest {
         programs.forEach(Process::destroyForcibly);
     }
 
-    /// What it prints is in a file beside it.
+    /// Starts an example and returns the file that captures its output.
     private Path started(String file, Map<String, String> environment, List<String> command) throws IOException {
         Files.writeString(folder.resolve(file), file(file));
         Path output = folder.resolve(file + ".out");
@@ -88,11 +88,11 @@ class SubscribeGuideTest {
                         == 0)
                 .findFirst()
                 .orElseThrow(() -> new AssertionError(
-                        "no Python knows confluent_kafka: install the package python3-confluent-kafka"));
+                        "Python cannot import confluent_kafka; install the package python3-confluent-kafka"));
     }
 
     @Test
-    void theProgramsHearOfAFailover(KafkaBroker broker, PostgresServer postgres) throws IOException {
+    void exampleProgramsReceiveFailover(KafkaBroker broker, PostgresServer postgres) throws IOException {
         int port = FreePort.next();
         String yaml = file("webhook.yaml")
                 .replace(
@@ -120,7 +120,7 @@ class SubscribeGuideTest {
     }
 
     @Test
-    void theFilesAreRight() throws Exception {
+    void exampleFilesAreValid() throws Exception {
         SubscriptionsFile notifiers = new SubscriptionsFile(
                 folder.resolve("subscriptions.yaml"),
                 name -> "ORDERS_SECRET".equals(name) ? ReceivingHook.SECRET : "0123456789abcdef0123456789ABCDEF");

@@ -29,8 +29,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Whoever acknowledges where he was told takes it on here: that ends the escalation, and lets a failover go on
-/// that waits since the last one was not long ago.
+/// Tests that an acknowledgment in an external service stops the escalation and unblocks a failover that is waiting
+/// for the minimum failover interval.
 @RealKafka
 @RealPostgres
 class TakenOnTest {
@@ -100,7 +100,7 @@ class TakenOnTest {
     }
 
     @Test
-    void anAcknowledgementAtPagerDutyEndsTheEscalationAndTheWaitForTheNextFailover() throws LogUnavailable {
+    void pagerDutyAcknowledgementStopsEscalationAndUnblocksFailover() throws LogUnavailable {
         ClusterEvent refused = Events.of(EventKind.FAILOVER_REFUSED, cluster, "");
         notifier.publish(new ClusterEvent(
                 refused.id(),
@@ -116,7 +116,7 @@ class TakenOnTest {
 
         assertThat(acknowledged(key, Instant.now(), Secret.of("forged"))).isEqualTo(new TakingOn.Stranger());
         assertThat(acknowledged(key, Instant.now().minusSeconds(600), HOOK_KEY))
-                .as("said before it began, of an earlier one")
+                .as("acknowledgment that predates the incident")
                 .isEqualTo(new TakingOn.Done(List.of()));
         assertThat(acknowledged(key, Instant.now(), HOOK_KEY))
                 .isInstanceOfSatisfying(
@@ -124,30 +124,30 @@ class TakenOnTest {
                         done -> assertThat(done.incidents()).hasSize(1));
 
         await().atMost(PATIENCE).until(() -> logged("state").equals("withheld"));
-        assertThat(logged("why_dead")).isEqualTo("somebody has taken it on, or it is over");
+        assertThat(logged("why_dead")).isEqualTo("the incident is acknowledged or resolved");
         assertThat(boss.messages()).isEmpty();
         assertThat(notifier.read(Topic.REQUESTS, cluster))
                 .singleElement()
                 .asString()
-                .contains("\"by\":\"Alice by PagerDuty\"", "{\"type\":\"acknowledge\"}");
+                .contains("\"by\":\"Alice via PagerDuty\"", "{\"type\":\"acknowledge\"}");
         assertThat(acknowledged(key, Instant.now(), HOOK_KEY)).isInstanceOf(TakingOn.Done.class);
         assertThat(notifier.read(Topic.EVENTS, cluster))
                 .filteredOn(event -> event.contains("incident_acknowledged"))
-                .as("told once")
+                .as("published once")
                 .hasSize(1);
     }
 
     @Test
-    void whatNobodyTakesOnIsToldToTheNext() {
+    void escalatesUnacknowledgedIncident() {
         notifier.publish(Events.of(EventKind.FAILOVER_HALTED, cluster, "two timelines"));
 
         await().atMost(PATIENCE).until(() -> boss.messages().size() == 1);
         assertThat(ReceivingMailbox.header(boss.messages().getFirst(), "Subject"))
-                .contains("NEEDS A PERSON");
+                .contains("ACTION REQUIRED");
     }
 
     @Test
-    void whatNobodyTakesOnIsEscalatedAndWhoHeardOfItHearsItsEnd() {
+    void sendsResolutionToEscalationReceivers() {
         notifier.publish(Events.of(EventKind.FAILOVER_REFUSED, cluster, "no standby is there"));
         alertOpened();
 

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// What comes in one message: to programs that want batches, and to people who want a digest.
+/// Tests batch webhooks and email digests.
 @RealKafka
 @RealPostgres
 class TogetherTest {
@@ -77,7 +77,7 @@ class TogetherTest {
     }
 
     @Test
-    void manyEventsAreFewRequests() {
+    void batchesManyEventsIntoFewRequests() {
         ClusterEvent[] events = IntStream.range(0, CLUSTERS)
                 .mapToObj(i -> Events.of(EventKind.AGENT_START, fleet + "-" + i, "here it is"))
                 .toArray(ClusterEvent[]::new);
@@ -107,7 +107,7 @@ class TogetherTest {
     }
 
     @Test
-    void whatHappenedInAWhileIsOneMailWithAListAndALink() throws Exception {
+    void sendsDigestWithEventListAndLink() throws Exception {
         notifier.publish(
                 Events.of(EventKind.STANDBY_FOLLOW, fleet + "-a", "n3 streams from n2"),
                 Events.of(EventKind.STANDBY_REGISTER, fleet + "-a", "n4 joined"),
@@ -115,7 +115,7 @@ class TogetherTest {
 
         await().atMost(PATIENCE).until(() -> text().contains("a backup was taken"));
         assertThat(mailbox.messages()).hasSizeLessThan(3);
-        assertThat(text()).contains("n3 streams from n2", "n4 joined", "More: https://pgbaton.example.com/");
+        assertThat(text()).contains("n3 streams from n2", "n4 joined", "View in pgbaton: https://pgbaton.example.com/");
     }
 
     private String text() throws Exception {

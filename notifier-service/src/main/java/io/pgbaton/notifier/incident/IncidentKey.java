@@ -18,7 +18,7 @@ public record IncidentKey(ClusterId cluster, String what, String about) {
     private static final String WHAT = "incident_what";
     private static final String ABOUT = "incident_about";
     private static final int LONGEST = 120;
-    private static final Pattern STANDBY = Pattern.compile("standby (\\S+) .*");
+    private static final Pattern STANDBY = Pattern.compile("[Ss]tandby (\\S+) .*");
 
     public IncidentKey {
         about = PrintableText.shortened(about, LONGEST);

@@ -18,7 +18,7 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/// Against Alertmanager's description of its API v2, and the checks that its sources have besides.
+/// Tests against Alertmanager's API v2 specification and the additional checks in its source code.
 class AlertmanagerTest {
 
     private static final String LABEL = "[a-zA-Z_][a-zA-Z0-9_]*";
@@ -64,12 +64,12 @@ class AlertmanagerTest {
     }
 
     @Test
-    void everyEventIsTaken() {
+    void deliversEveryEventType() {
         assertThat(Events.all()).allSatisfy(this::told);
     }
 
     @Test
-    void whatFiresIsResolvedUnderTheSameLabels() throws Exception {
+    void resolvesAlertWithSameLabels() throws Exception {
         JsonNode lost = told(Events.of(EventKind.FAILOVER_STARTED, "orders", "primary n1 is lost"));
         JsonNode worse = told(Events.of(EventKind.FAILOVER_REFUSED, "orders", "nobody can be promoted"));
         JsonNode over = told(Events.failover("orders"));
@@ -83,7 +83,7 @@ class AlertmanagerTest {
     }
 
     @Test
-    void whatOnlyPassesGoesByItself() throws Exception {
+    void oneOffAlertExpiresAutomatically() throws Exception {
         JsonNode refused = told(Events.of(EventKind.REQUEST_REFUSED, "orders", "no"));
 
         assertThat(Instant.parse(refused.get("endsAt").asText()))
@@ -91,7 +91,7 @@ class AlertmanagerTest {
     }
 
     @Test
-    void anAlertHasTheLabelsOfItsClusterWhereItHasNoneOfThatName() throws Exception {
+    void addsClusterLabelsWithoutOverridingOthers() throws Exception {
         JsonNode lost = told(Events.of(EventKind.FAILOVER_STARTED, "orders", "primary n1 is lost")
                 .labelled(Map.of("tier", "1", "team", "shop", "severity", "low", "about", "money")));
 

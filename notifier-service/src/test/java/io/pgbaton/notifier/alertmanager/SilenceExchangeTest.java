@@ -29,7 +29,7 @@ class SilenceExchangeTest {
                 new Silence.Because("alice", "new disks"));
     }
 
-    /// As Alertmanager answers it after it was told `silence`.
+    /// Returns the silence as Alertmanager lists it after the export.
     private static SharedSilence copy(String id, String state, Silence silence) {
         ObjectNode json = JsonCodec.mapper().valueToTree(SharedSilence.written(silence));
         json.put("id", id).putObject("status").put("state", state);
@@ -54,18 +54,18 @@ class SilenceExchangeTest {
     }
 
     @Test
-    void whatIsMadeHereIsMadeThereOnce() {
+    void exportsLocalSilenceOnce() {
         Silence silence = silence("s1", LATER);
 
         assertThat(changes(List.of(silence))).containsExactly(new SilenceExchange.Create(silence));
         assertThat(changes(List.of(silence), copy("a", "active", silence))).isEmpty();
         assertThat(changes(List.of(silence), copy("b", "active", silence), copy("a", "pending", silence)))
-                .as("two notifiers were at it at the same time")
+                .as("two notifiers exported it concurrently")
                 .containsExactly(new SilenceExchange.Expire("b"));
     }
 
     @Test
-    void whatEndsHereEndsThereAndTheOtherWayRound() {
+    void propagatesExpiryInBothDirections() {
         Silence silence = silence("s1", LATER);
         Silence ended = silence("s1", NOW);
 
@@ -77,7 +77,7 @@ class SilenceExchangeTest {
     }
 
     @Test
-    void whatIsMadeThereCountsHereWhenItCanCoverAnAlertOfOurs() {
+    void importsSilenceThatCanMatchOurAlerts() {
         LabelMatcher cluster = LabelMatcher.like("cluster", "ord.*");
         LabelMatcher team = LabelMatcher.equal("team", "payments");
         SharedSilence silence = theirs("active", LATER, cluster, team);
@@ -91,12 +91,12 @@ class SilenceExchangeTest {
         assertThat(silence.counting(OWN).covers(Notice.of(Events.failover("billing")), NOW))
                 .isFalse();
         assertThat(changes(List.of(), theirs("active", LATER, cluster, LabelMatcher.equal("job", "node"))))
-                .as("no alert of ours has a job")
+                .as("pgbaton alerts have no job label")
                 .isEmpty();
     }
 
     @Test
-    void aConditionOnALabelOfClustersCountsHere() {
+    void importsMatchersOnClusterLabels() {
         Notice first = Notice.of(Events.failover("orders").labelled(Map.of("tier", "1")));
         Notice other = Notice.of(Events.failover("billing"));
         SharedSilence its = theirs(
@@ -116,7 +116,7 @@ class SilenceExchangeTest {
     }
 
     @Test
-    void oneOfTheirsEndsWithItsOriginalAndMayBeEndedHere() {
+    void importedSilenceCanBeExpiredOnEitherSide() {
         SharedSilence silence = theirs("active", LATER, LabelMatcher.equal("cluster", "orders"));
         Silence known = silence.counting(OWN);
         Silence ended = new Silence(known.id(), known.scope(), known.from(), NOW, known.because());
@@ -128,7 +128,7 @@ class SilenceExchangeTest {
     }
 
     @Test
-    void patternsOfNamesBecomePatternsOfLabels() {
+    void convertsNamePatternsToLabelMatchers() {
         assertThat(SilenceMatchers.of(silence("s1", LATER).scope()))
                 .extracting(LabelMatcher::toString)
                 .containsExactly("alertname=\"PgbatonNodeDown\"", "cluster=~\"orders-.*\"");
@@ -137,12 +137,12 @@ class SilenceExchangeTest {
                 .containsExactly("alertname=~\"(?i)Pgbaton.*\"", "cluster=\"orders\"");
         assertThat(SilenceMatchers.of(new Silence.Scope(Glob.ANY, new Glob("server_down"), false))
                         .getFirst())
-                .as("the incident that it begins")
+                .as("includes the incident that the event opens")
                 .hasToString("alertname=~\"(?i)PgbatonNodeDown|PgbatonServerDown\"");
     }
 
     @Test
-    void aPatternThatNeverEndsMatchesNothing() {
+    void expensiveOrInvalidRegexMatchesNothing() {
         LabelMatcher slow = LabelMatcher.like("cluster", "(a+)+b");
 
         assertThat(slow.matches(Map.of("cluster", "a".repeat(60)))).isFalse();

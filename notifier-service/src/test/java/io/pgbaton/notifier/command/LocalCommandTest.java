@@ -26,9 +26,9 @@ class LocalCommandTest {
         return ContractServer.tell(new LocalCommand("c", "cd " + folder + " && " + command), event);
     }
 
-    /// The example of repmgr's documentation, with a script that writes down what it is called with.
+    /// Uses the example from repmgr's documentation, with a script that records its arguments.
     @Test
-    void aCommandOfRepmgrRunsUnchanged() throws Exception {
+    void runsRepmgrCommandUnchanged() throws Exception {
         Path script = folder.resolve("script");
         Files.writeString(script, "#!/bin/sh\nprintf '%s\\n' \"$#\" \"$@\" > called\n");
         assertThat(script.toFile().setExecutable(true)).isTrue();
@@ -46,9 +46,9 @@ class LocalCommandTest {
                 .matches("2026-11-2\\d \\d\\d:\\d\\d:06\\.789000[+-Z].*");
     }
 
-    /// Which events have them says repmgr's documentation.
+    /// repmgr's documentation specifies which events have these placeholders.
     @Test
-    void theOtherNodeOfAnEventIsKnown() throws Exception {
+    void expandsOtherNodePlaceholders() throws Exception {
         assertThat(other(Map.of("former_primary", "1"))).isEqualTo("1||");
         assertThat(other(Map.of("upstream", "2", "upstream_name", "n2", "upstream_conninfo", "host=b port=5432")))
                 .isEqualTo("2|host=b port=5432|n2");
@@ -72,7 +72,7 @@ class LocalCommandTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"%d", "\"%d\"", "'%d'", "\\\"%d\\\"", "\"it's %d\"", "'say \"%d\"'", "100%% %d"})
-    void whatAnEventSaysIsNeverRun(String quoted) throws Exception {
+    void neverExecutesEventText(String quoted) throws Exception {
         run("printf %%s " + quoted + " > said", Events.of(EventKind.SERVER_DOWN, "orders", WICKED));
 
         assertThat(Files.readString(folder.resolve("said"))).contains("a 'b' \"c\" $(touch oops) `touch oops`; touch");
@@ -80,20 +80,20 @@ class LocalCommandTest {
     }
 
     @Test
-    void whatATerminalWouldObeyComesAsText() throws Exception {
+    void escapesControlCharacters() throws Exception {
         run("printf %%s %d > said", Events.of(EventKind.SERVER_DOWN, "orders", "a\u0000b\u001b[2Kc"));
 
         assertThat(Files.readString(folder.resolve("said"))).isEqualTo("a\\x00b\\x1b[2Kc");
     }
 
     @Test
-    void anotherExitCodeIsAFailureWithItsWords() throws Exception {
+    void reportsNonZeroExitStatusWithOutput() throws Exception {
         assertThat(run("echo no such pager >&2; exit 3", Events.failover("orders")))
                 .isEqualTo(AttemptOutcome.Failed.because("exit code 3: no such pager"));
     }
 
     @Test
-    void theServicesPasswordsAreNotPassedOn() throws Exception {
+    void doesNotPassServiceEnvironment() throws Exception {
         run("env > environment", Events.failover("orders"));
 
         assertThat(Files.readAllLines(folder.resolve("environment")))

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Who may have a text checked may not see what the notifier's host keeps.
+/// Tests that validating submitted text does not expose the host's secrets.
 class CheckedTextTest {
 
     private static final String PASSWORD = "correct-horse";
@@ -47,7 +47,7 @@ class CheckedTextTest {
     }
 
     @Test
-    void noComplaintRepeatsASecret() throws IOException {
+    void errorsNeverContainSecrets() throws IOException {
         Files.writeString(folder.resolve("key"), PASSWORD);
 
         for (String text : List.of("${${env:PASSWORD}}", "${${file:key}}", "${env:ODD}", "${env:ADDRESS}")) {
@@ -59,18 +59,18 @@ class CheckedTextTest {
     }
 
     @Test
-    void aGuessIsNotConfirmed() throws IOException {
+    void doesNotConfirmGuessedSecret() throws IOException {
         assertThat(complaint(posting("${env:PASSWORD}", PASSWORD)))
                 .isEqualTo(complaint(posting("${env:PASSWORD}", "another")));
     }
 
     @Test
-    void outsideTheFolderOnlyWhatTheNotifierUsesIsOpened() throws Exception {
+    void opensOutsideFilesOnlyIfAlreadyReferenced() throws Exception {
         Path key = Files.writeString(elsewhere.resolve("key"), PASSWORD);
         String yaml = posting("${file:" + key + "}");
 
-        assertThat(complaint(yaml)).startsWith("a check does not open");
-        assertThat(complaint(posting("${file:" + folder.relativize(key) + "}"))).startsWith("a check does not open");
+        assertThat(complaint(yaml)).startsWith("validation cannot open");
+        assertThat(complaint(posting("${file:" + folder.relativize(key) + "}"))).startsWith("validation cannot open");
 
         SubscriptionsFile own = file(yaml);
         own.read();
@@ -78,16 +78,16 @@ class CheckedTextTest {
     }
 
     @Test
-    void whatHasNoEndIsNotRead() throws IOException {
+    void rejectsDevicesAndOversizedFiles() throws IOException {
         Files.createSymbolicLink(folder.resolve("zero"), Path.of("/dev/zero"));
         Files.writeString(folder.resolve("long"), "x".repeat(2 << 20));
 
-        assertThat(complaint(posting("${file:zero}"))).contains("not a plain file");
-        assertThat(complaint(posting("${file:long}"))).contains("1 MiB at most");
+        assertThat(complaint(posting("${file:zero}"))).contains("must be a regular file");
+        assertThat(complaint(posting("${file:long}"))).contains("at most 1 MiB");
     }
 
     @Test
-    void aCheckLeavesNothingBehind() throws Exception {
+    void validationHasNoSideEffects() throws Exception {
         SubscriptionsFile own = file(posting("t"));
 
         own.check(posting("${env:PASSWORD}"));

@@ -53,7 +53,7 @@ class SubscriptionsFileTest {
     }
 
     @Test
-    void theExampleIsRight() throws Exception {
+    void parsesExampleFile() throws Exception {
         Path example = Path.of(SubscriptionsFile.class
                 .getResource("/subscriptions-example.yaml")
                 .toURI());
@@ -73,7 +73,7 @@ class SubscriptionsFileTest {
     }
 
     @Test
-    void secretsComeFromTheEnvironmentOrFilesAndNeverShow() throws Exception {
+    void readsSecretsFromEnvironmentAndFilesWithoutExposingThem() throws Exception {
         Files.writeString(folder.resolve("keys"), "# new\n" + KEY + "\n\n# old\n" + KEY + "\n");
         Subscriptions settings = read("""
                 subscriptions:
@@ -87,7 +87,7 @@ class SubscriptionsFileTest {
     }
 
     @Test
-    void everyChannelIsReadAndEachReplicaIsAReceiver() throws Exception {
+    void parsesEveryReceiverTypeAndEachReplica() throws Exception {
         Files.writeString(folder.resolve("routing"), "0123456789abcdef0123456789abcdef\n");
         Subscriptions settings = read("""
                 page: https://pgbaton.example.com
@@ -125,7 +125,7 @@ class SubscriptionsFileTest {
     }
 
     @Test
-    void hoursLabelsAndEscalationAreRead() throws Exception {
+    void parsesHoursLabelsAndEscalation() throws Exception {
         Subscription subscription = read("""
                 smtp: {host: h, from: a@b.c}
                 clusters: {"orders-*": {team: payments}}
@@ -145,14 +145,14 @@ class SubscriptionsFileTest {
     }
 
     @Test
-    void theSameFileReadTwiceIsTheSame() throws Exception {
+    void parsingSameFileTwiceGivesEqualResults() throws Exception {
         String yaml = "subscriptions: [{name: a, to: {webhook: 'https://x.example/h', secret: '${env:KEY}'}}]";
 
         assertThat(read(yaml)).isEqualTo(read(yaml));
     }
 
     @Test
-    void aWebhookWithoutANameIsCalledByItsAddressWithoutTheQuery() throws Exception {
+    void namesWebhookAfterUrlWithoutQuery() throws Exception {
         Subscriptions settings = read(
                 "subscriptions: [{name: a, to: {webhook: 'https://x.example:8/h?key=1', " + "secret: '${env:KEY}'}}]");
 
@@ -165,36 +165,36 @@ class SubscriptionsFileTest {
             delimiter = '|',
             quoteCharacter = '`',
             value = {
-                "{name: a, too: x} | subscriptions: unknown key \"too\"; allowed are digest, escalate, fallback, match, name, to, when",
+                "{name: a, too: x} | subscriptions: unknown key \"too\"; allowed keys are digest, escalate, fallback, match, name, to, when",
                 "{name: a} | subscriptions.to: at least one of alertmanager, command, email, opsgenie",
-                "{to: {email: a@b.c}} | subscriptions.name: a value is needed here",
-                "{name: a, to: {email: nobody}} | subscriptions.to.email: \"nobody\" is not one mail address",
-                "{name: a, to: {email: a@b.c}} | smtp: mail is wanted and there is no server",
-                "{name: a, to: {webhook: 'ftp://x/y', secret: '${env:KEY}'}} | to.webhook: \"ftp://x/y\" is not an http or https",
-                "{name: a, to: {webhook: 'https://x/y'}} | to: a webhook needs a secret to sign with",
-                "{name: a, to: {webhook: 'https://x/y', secret: whsec_x}} | to.secret: a secret does not stand in this file",
-                "{name: a, to: {webhook: 'https://x/y', secret: '${env:NO}'}} | the environment has no variable NO",
-                "{name: a, to: {webhook: 'https://x/y', secret: '${env:SHORT}'}} | not whsec_ followed by 24 to 64 bytes",
+                "{to: {email: a@b.c}} | subscriptions.name: a value is required",
+                "{name: a, to: {email: nobody}} | subscriptions.to.email: \"nobody\" must be a single email address",
+                "{name: a, to: {email: a@b.c}} | smtp: email receivers require an SMTP server",
+                "{name: a, to: {webhook: 'ftp://x/y', secret: '${env:KEY}'}} | to.webhook: \"ftp://x/y\" must be an http or https",
+                "{name: a, to: {webhook: 'https://x/y'}} | to: a webhook requires a signing secret",
+                "{name: a, to: {webhook: 'https://x/y', secret: whsec_x}} | to.secret: inline secrets are not allowed",
+                "{name: a, to: {webhook: 'https://x/y', secret: '${env:NO}'}} | the environment variable NO is not set",
+                "{name: a, to: {webhook: 'https://x/y', secret: '${env:SHORT}'}} | must be whsec_ followed by 24 to 64 bytes",
                 "{name: a, to: {webhook: 'https://x/y', secret-file: none}} | to.secret-file: the file none cannot be read",
-                "{name: a, to: {webhook: '${env:URL}', secret: '${env:KEY}'}} | to: a receiver whose address is a reference needs",
+                "{name: a, to: {webhook: '${env:URL}', secret: '${env:KEY}'}} | to: name is required when the URL is a reference",
                 "{name: a, match: {severity: LOUD}, to: {email: a@b.c}} | \"LOUD\" is not one of INFO, NOTICE, WARNING, ERROR,",
-                "{name: a, match: {events: failover_done}, to: {email: a@b.c}} | \"failover_done\" matches no event; events are",
-                "{name: a, match: {clusters: 'A B'}, to: {email: a@b.c}} | match.clusters: \"A B\" can match no name",
-                "{name: a, to: {webhook: 'https://x/y', secret: '${env:KEY}', allow-private: maybe}} | neither true nor false",
+                "{name: a, match: {events: failover_done}, to: {email: a@b.c}} | \"failover_done\" matches no event type; valid types are",
+                "{name: a, match: {clusters: 'A B'}, to: {email: a@b.c}} | match.clusters: \"A B\" is not a valid pattern",
+                "{name: a, to: {webhook: 'https://x/y', secret: '${env:KEY}', allow-private: maybe}} | must be true or false",
                 "{name: a, to: {webhook: 'https://x/y', secret: '${env:KEY}', format: xml}} | \"xml\" is not one of structured,",
                 "{name: a, to: {email: a@b.c}, when: {days: mo}} | when.days: \"mo\" is not a day such as mon",
-                "{name: a, to: {email: a@b.c}, when: {hours: 8-18}} | when.hours: \"8-18\" is not a time such as 08:00-18:00",
+                "{name: a, to: {email: a@b.c}, when: {hours: 8-18}} | when.hours: \"8-18\" is not a time range such as 08:00-18:00",
                 "{name: a, to: {email: a@b.c}, when: {zone: Berlin}} | when.zone: \"Berlin\" is not a time zone such as",
-                "{name: a, to: {email: a@b.c}, escalate: {after: soon, to: {email: d@b.c}}} | \"soon\" is not a time such as 15m",
-                "{name: a, to: {email: a@b.c}, escalate: {after: 15m, to: {topic: t}}} | escalate.to: topic:t is a program",
-                "{name: a, match: {labels: {a-b: c}}, to: {email: a@b.c}} | match.labels: \"a-b\" is no name",
-                "{name: a, to: {pagerduty: '${env:KEY}'}} | to.pagerduty: the routing key does not have 32 characters",
-                "{name: a, to: {slack: 'https://hooks.slack.com/x'}} | to.slack: a secret does not stand in this file",
-                "{name: a, to: {alertmanager: 'http://a', labels: {a-b: c}}} | to.labels: \"a-b\" is no name that may stand here",
-                "{name: a, to: {topic: pgbaton.events}} | to.topic: \"pgbaton.events\" is pgbaton's own",
+                "{name: a, to: {email: a@b.c}, escalate: {after: soon, to: {email: d@b.c}}} | \"soon\" is not a duration such as 15m",
+                "{name: a, to: {email: a@b.c}, escalate: {after: 15m, to: {topic: t}}} | escalate.to: topic:t is an automated receiver",
+                "{name: a, match: {labels: {a-b: c}}, to: {email: a@b.c}} | match.labels: \"a-b\" is not a valid name",
+                "{name: a, to: {pagerduty: '${env:KEY}'}} | to.pagerduty: the routing key must have 32 characters",
+                "{name: a, to: {slack: 'https://hooks.slack.com/x'}} | to.slack: inline secrets are not allowed",
+                "{name: a, to: {alertmanager: 'http://a', labels: {a-b: c}}} | to.labels: \"a-b\" is not a valid name",
+                "{name: a, to: {topic: pgbaton.events}} | to.topic: \"pgbaton.events\" is reserved for pgbaton",
                 "{name: a, to: {post: 'http://a', text: x, trust-file: none}} | to.trust-file: the file none cannot be read",
             })
-    void aMistakeIsOneLineWithFilePlaceAndWhatIsAllowed(String subscription, String complaint) {
+    void reportsErrorOnOneLineWithFileAndLocation(String subscription, String complaint) {
         assertThatThrownBy(() -> read("subscriptions: " + subscription))
                 .isInstanceOf(InvalidSubscriptions.class)
                 .hasMessageContaining(complaint)
@@ -207,56 +207,56 @@ class SubscriptionsFileTest {
             delimiter = '|',
             quoteCharacter = '`',
             value = {
-                "{host: h} | smtp.from: a value is needed here",
+                "{host: h} | smtp.from: a value is required",
                 "{host: h, from: a@b.c, port: 99999} | smtp.port: \"99999\" is not a number from 1 to 65535",
                 "{host: h, from: a@b.c, tls: maybe} | smtp.tls: \"maybe\" is not one of required, optional, disabled, implicit",
-                "{host: h, from: a@b.c, user: u} | smtp: a login is user and password",
-                "{host: h, from: a@b.c, user: u, password: open} | smtp.password: a secret does not stand in this file",
+                "{host: h, from: a@b.c, user: u} | smtp: user and password (or password-file) must be set together",
+                "{host: h, from: a@b.c, user: u, password: open} | smtp.password: inline secrets are not allowed",
                 "{host: h, from: a@b.c, pasword: x} | smtp: unknown key \"pasword\"",
                 "{host: h, from: a@b.c, pasword: x} | did you mean \"password\"?",
             })
-    void aMistakeInTheMailServerToo(String smtp, String complaint) {
+    void reportsInvalidSmtpSettings(String smtp, String complaint) {
         assertThatThrownBy(() -> read("smtp: " + smtp + "\nsubscriptions: []")).hasMessageContaining(complaint);
     }
 
     @Test
-    void namesAreUnique() {
+    void rejectsDuplicateSubscriptionName() {
         assertThatThrownBy(() -> read("""
                         smtp: {host: h, from: a@b.c}
                         subscriptions:
                           - {name: a, to: {email: a@b.c}}
                           - {name: a, to: {email: d@b.c}}
                         """))
-                .hasMessageContaining("subscriptions[1].name: \"a\" is the name of an earlier one");
+                .hasMessageContaining("subscriptions[1].name: \"a\" is already the name of another subscription");
     }
 
     @Test
-    void oneNameIsNotTwoReceivers() {
+    void rejectsDifferentReceiversWithSameName() {
         assertThatThrownBy(() -> read("""
                         subscriptions:
                           - {name: a, to: {webhook: "https://x/1", name: hook, secret: "${env:KEY}"}}
                           - {name: b, to: {webhook: "https://x/2", name: hook, secret: "${env:KEY}"}}
                         """))
-                .hasMessageContaining("\"hook\" is also the name of a webhook with another address");
+                .hasMessageContaining("\"hook\" is already the name of a webhook receiver with a different address");
     }
 
     @Test
-    void whatIsNoYamlIsSaidWithItsLine() {
+    void reportsInvalidYamlWithLine() {
         assertThatThrownBy(() -> read("subscriptions:\n  - {name: a\n")).hasMessageContaining("line ");
         assertThatThrownBy(() -> read("smtp: {}\nsmtp: {}\n")).hasMessageContaining("line 2");
     }
 
     @Test
-    void spacesThatNobodySeesAreNamed() {
+    void reportsInvisibleWhitespace() {
         assertThatThrownBy(() -> read("subscriptions:\n\t- name: one\n")).hasMessageContaining("Do not use \\t(TAB)");
         assertThatThrownBy(() -> read("subscriptions:\n  - name:\u00A0one\n    match: {}\n"))
                 .hasMessageContaining("line 2 has a non-breaking space (U+00A0)");
     }
 
     @Test
-    void whatIsWrongIsSaidWithItsLine() {
+    void reportsLineOfInvalidValue() {
         assertThatThrownBy(() -> read("""
-                        # who hears of what
+                        # a comment
                         subscriptions:
                           - name: a
                             to: {topic: t}
@@ -271,7 +271,7 @@ class SubscriptionsFileTest {
     }
 
     @Test
-    void whatWasSentIsExplainedByItsOwnLines() throws Exception {
+    void reportsLinesOfSubmittedText() throws Exception {
         SubmittedText all =
                 SubmittedText.all("subscriptions:\n- {name: a, to: {topic: t}}\n- name: b.c\n  to: {x: y}\n");
         SubscriptionsFile file = new SubscriptionsFile(
@@ -283,15 +283,15 @@ class SubscriptionsFileTest {
                         wrong -> assertThat(all.explained(wrong))
                                 .hasMessageStartingWith("line 4, subscriptions[1].to: unknown key \"x\""));
         assertThatThrownBy(() -> SubmittedText.one("- a", "b"))
-                .hasMessage("a subscription is expected here: names and" + " values, such as to: {slack: …}");
+                .hasMessage("expected a subscription: a mapping such as to: {slack: …}");
         assertThatThrownBy(() -> SubmittedText.one("to: {topic: t}", "a/b"))
-                .hasMessageContaining("cannot be called so");
+                .hasMessageContaining("is not a valid name for an API-managed subscription");
     }
 
     @Test
-    void aFileThatIsNotThereIsSaid() {
+    void reportsMissingFile() {
         SubscriptionsFile missing = new SubscriptionsFile(folder.resolve("none.yaml"), ENVIRONMENT::get);
 
-        assertThatThrownBy(missing::read).hasMessageContaining("none.yaml: cannot be read");
+        assertThatThrownBy(missing::read).hasMessageContaining("none.yaml: cannot read the file");
     }
 }

@@ -7,13 +7,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
-/// `-Dpgbaton.docs.write=true` writes it anew.
+/// Run with `-Dpgbaton.docs.write=true` to regenerate the schema.
 class SubscriptionsSchemaTest {
 
     private static final Path FILE = Path.of("..", "docs", "json", "subscriptions-file.json");
 
     @Test
-    void theSchemaIsThatOfTheKeysThatAreRead() throws IOException {
+    void publishedSchemaMatchesKeyDefinitions() throws IOException {
         if (Boolean.getBoolean("pgbaton.docs.write")) {
             Files.writeString(FILE, SubscriptionsSchema.text());
         }

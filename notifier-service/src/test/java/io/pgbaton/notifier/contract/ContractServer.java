@@ -30,7 +30,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.function.Function;
 
-/// A receiver on real HTTP that answers as its contract says.
+/// A real HTTP server that validates requests against a receiver's API contract.
 public final class ContractServer implements AutoCloseable {
 
     public static final Instant NOW = Instant.parse("2026-11-23T04:05:10Z");
@@ -66,7 +66,7 @@ public final class ContractServer implements AutoCloseable {
             return Optional.ofNullable(headers.getFirst(name)).orElse("");
         }
 
-        /// All that is wrong with a body of JSON.
+        /// Returns the violations of `shape` in the JSON body.
         public List<String> problems(JsonShape shape) {
             return header("content-type").startsWith("application/json")
                     ? shape.problems("body", json())
@@ -76,7 +76,7 @@ public final class ContractServer implements AutoCloseable {
 
     public record Answer(int status, String body) {
 
-        /// `refusal` with what is wrong, unless nothing is.
+        /// Returns `success` if there are no problems, and otherwise an error that lists them.
         public static Answer unless(List<String> problems, int refusal, Answer good) {
             return problems.isEmpty() ? good : new Answer(refusal, String.join("; ", problems));
         }
@@ -109,7 +109,7 @@ public final class ContractServer implements AutoCloseable {
         return new HttpAddress(url, HttpAddress.Reach.PRIVATE_TOO, HttpTls.USUAL);
     }
 
-    /// Makes one attempt, at [#NOW], with a page that shows more.
+    /// Makes one delivery attempt at [#NOW], with a web UI URL configured.
     public static AttemptOutcome tell(Endpoint endpoint, ClusterEvent event) throws InterruptedException {
         Transport transport = new Transport(
                 Duration.ofSeconds(10),

@@ -12,11 +12,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/// What a value may be, written down from a receiver's documentation. What is not named there is refused.
+/// A JSON schema transcribed from a receiver's documentation. Unknown fields are rejected.
 @FunctionalInterface
 public interface JsonShape {
 
-    /// One line for each thing that is wrong below `at`.
+    /// Returns one message for each violation at or below the path `at`.
     List<String> problems(String at, JsonNode value);
 
     private static JsonShape text(String what, Predicate<String> fits) {
@@ -70,7 +70,7 @@ public interface JsonShape {
         };
     }
 
-    /// Any names that match `name`.
+    /// An object whose keys match the pattern `name`.
     static JsonShape map(String name, JsonShape element) {
         return (at, value) -> {
             if (!value.isObject()) {
@@ -79,7 +79,7 @@ public interface JsonShape {
             List<String> problems = new ArrayList<>();
             value.properties().forEach(each -> {
                 if (!each.getKey().matches(name)) {
-                    problems.add(at + "." + each.getKey() + " is no name that matches " + name);
+                    problems.add(at + "." + each.getKey() + " is not a name that matches " + name);
                 }
                 problems.addAll(element.problems(at + "." + each.getKey(), each.getValue()));
             });
@@ -91,17 +91,17 @@ public interface JsonShape {
         return new Fields(Set.of(), Map.of());
     }
 
-    /// An object of named fields, some of which have to be there.
+    /// An object with required and optional fields.
     record Fields(Set<String> needed, Map<String, JsonShape> shapes) implements JsonShape {
 
-        /// A field that has to be there.
+        /// Adds a required field.
         public Fields with(String name, JsonShape shape) {
             Set<String> all = new LinkedHashSet<>(needed);
             all.add(name);
             return new Fields(all, may(name, shape).shapes);
         }
 
-        /// A field that may be there.
+        /// Adds an optional field.
         public Fields may(String name, JsonShape shape) {
             Map<String, JsonShape> all = new LinkedHashMap<>(shapes);
             all.put(name, shape);

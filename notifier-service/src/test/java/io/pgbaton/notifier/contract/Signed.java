@@ -8,7 +8,7 @@ import java.util.HexFormat;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
-/// Signs as services do that call from outside.
+/// Builds and signs callbacks as external services do.
 public final class Signed {
 
     private Signed() {}
@@ -24,7 +24,7 @@ public final class Signed {
         }
     }
 
-    /// The form that Slack sends when somebody presses a button.
+    /// Returns the form that Slack sends for a button click.
     public static String pressed(String action, String value) {
         String json = """
                 {"type":"block_actions","user":{"id":"U1","username":"alice","name":"alice","team_id":"T1"},

@@ -1,4 +1,4 @@
-/// Receivers that hold every request against what their documentation says.
+/// Test receivers that validate every request against the service's documented API.
 @NullMarked
 package io.pgbaton.notifier.contract;
 

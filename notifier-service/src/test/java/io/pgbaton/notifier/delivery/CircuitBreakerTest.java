@@ -21,20 +21,20 @@ class CircuitBreakerTest {
     }
 
     @Test
-    void someFailuresInARowOpenIt() {
+    void opensAfterConsecutiveFailures() {
         assertThat(failed(CircuitBreaker.fresh(), 2, NOW).allows(4, NOW)).isEqualTo(4);
         assertThat(failed(CircuitBreaker.fresh(), 3, NOW).allows(4, NOW)).isZero();
     }
 
     @Test
-    void aSuccessBetweenThemKeepsItClosed() {
+    void successResetsFailureCount() {
         CircuitBreaker breaker = failed(failed(CircuitBreaker.fresh(), 2, NOW).succeeded(), 2, NOW);
 
         assertThat(breaker.isOpen(NOW)).isFalse();
     }
 
     @Test
-    void afterItsPauseOneDeliveryProbes() {
+    void allowsOneProbeAfterPause() {
         CircuitBreaker open = failed(CircuitBreaker.fresh(), 3, NOW);
 
         assertThat(open.allows(4, NOW.plusSeconds(9))).isZero();
@@ -43,7 +43,7 @@ class CircuitBreakerTest {
     }
 
     @Test
-    void eachFailedProbeDoublesThePauseUpToItsLongest() {
+    void failedProbeDoublesPauseUpToMaximum() {
         CircuitBreaker open = failed(CircuitBreaker.fresh(), 3, NOW);
         Instant probe = NOW.plusSeconds(10);
 
@@ -56,14 +56,14 @@ class CircuitBreakerTest {
     }
 
     @Test
-    void failuresOfWhatWasUnderWayWhenItOpenedDoNotProlongIt() {
+    void lateFailuresDoNotExtendPause() {
         CircuitBreaker open = failed(CircuitBreaker.fresh(), 3, NOW);
 
         assertThat(open.failed(RULES, NOW.plusSeconds(1))).isEqualTo(open);
     }
 
     @Test
-    void aReceiverThatAsksForAPauseIsLeftAloneForIt() {
+    void staysOpenForRequestedPause() {
         CircuitBreaker asked = CircuitBreaker.fresh().asked(Duration.ofMinutes(1), NOW);
 
         assertThat(asked.isOpen(NOW.plusSeconds(59))).isTrue();

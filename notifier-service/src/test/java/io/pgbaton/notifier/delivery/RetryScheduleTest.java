@@ -19,26 +19,26 @@ class RetryScheduleTest {
     }
 
     @Test
-    void eachFailureWaitsLonger() {
+    void increasesDelayAfterEachFailure() {
         assertThat(after(1, Duration.ZERO, Duration.ZERO, 0)).isEqualTo(new RetrySchedule.Again(Duration.ofSeconds(5)));
         assertThat(after(2, Duration.ofSeconds(5), Duration.ZERO, 0))
                 .isEqualTo(new RetrySchedule.Again(Duration.ofSeconds(30)));
     }
 
     @Test
-    void theLastFailureEndsIt() {
+    void givesUpAfterLastAttempt() {
         assertThat(after(3, Duration.ofSeconds(35), Duration.ZERO, 0))
-                .isEqualTo(new RetrySchedule.Never("no success in 3 attempts"));
+                .isEqualTo(new RetrySchedule.Never("gave up after 3 attempts"));
     }
 
     @Test
-    void chanceAddsItsShare() {
+    void addsJitter() {
         assertThat(after(1, Duration.ZERO, Duration.ZERO, 0.5))
                 .isEqualTo(new RetrySchedule.Again(Duration.ofMillis(5500)));
     }
 
     @Test
-    void aReceiverThatAsksForALongerPauseGetsIt() {
+    void honorsLongerRetryAfter() {
         assertThat(after(1, Duration.ZERO, Duration.ofMinutes(2), 0))
                 .isEqualTo(new RetrySchedule.Again(Duration.ofMinutes(2)));
         assertThat(after(1, Duration.ZERO, Duration.ofSeconds(1), 0))
@@ -46,13 +46,13 @@ class RetryScheduleTest {
     }
 
     @Test
-    void whatOnlyWaitedForItsReceiverEndsWithTheSchedulesSpan() {
+    void givesUpAfterMaximumAge() {
         assertThat(after(1, Duration.ofMinutes(5), Duration.ZERO, 0)).isInstanceOf(RetrySchedule.Never.class);
     }
 
     @Test
-    void aScheduleWithoutASenseIsRefused() {
-        assertThatThrownBy(() -> new RetrySchedule(List.of(), 0)).hasMessageContaining("one or more waits");
-        assertThatThrownBy(() -> new RetrySchedule(List.of(Duration.ZERO), 2)).hasMessageContaining("0 to 1");
+    void rejectsInvalidSchedule() {
+        assertThatThrownBy(() -> new RetrySchedule(List.of(), 0)).hasMessageContaining("at least one delay");
+        assertThatThrownBy(() -> new RetrySchedule(List.of(Duration.ZERO), 2)).hasMessageContaining("between 0 and 1");
     }
 }

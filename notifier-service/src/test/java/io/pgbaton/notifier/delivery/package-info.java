@@ -1,4 +1,4 @@
-/// What is to be delivered to whom, how far it has come, and when it is tried next. Values only.
+/// Tests for retry schedules and circuit breakers.
 @NullMarked
 package io.pgbaton.notifier.delivery;
 

@@ -21,7 +21,7 @@ import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-/// Who is told at once may also be who is told again when nobody takes an incident on.
+/// Tests the ordering of deliveries when a regular receiver is also an escalation receiver.
 @RealPostgres
 class EscalationInLogTest {
 
@@ -34,7 +34,7 @@ class EscalationInLogTest {
     }
 
     @Test
-    void anEscalationThatWaitsForItsTimeHoldsBackNothingOfItsIncident(PostgresServer postgres) throws LogUnavailable {
+    void pendingEscalationDoesNotBlockItsIncident(PostgresServer postgres) throws LogUnavailable {
         DeliveryLog log = new DeliveryLog(new Database(MigratedDatabase.on(postgres)), incident);
         QueuedDelivery escalates = said(Turn.ESCALATES, 1, Instant.now().plus(Duration.ofHours(4)));
         QueuedDelivery resolves = said(Turn.RESOLVES, 2, Instant.EPOCH);
@@ -44,7 +44,7 @@ class EscalationInLogTest {
 
         log.open(List.of(), List.of(resolves));
 
-        // the oldest, whatever else waits there
+        // Claim only the oldest row, because other tests share the table.
         assertThat(log.claim(1, Instant.now().plusSeconds(60), Set.of()))
                 .extracting(QueuedDelivery::id)
                 .containsExactly(resolves.id());

@@ -22,7 +22,8 @@ import org.flywaydb.core.Flyway;
 import org.junit.jupiter.api.Test;
 import org.postgresql.ds.PGSimpleDataSource;
 
-/// Notifiers are replaced one by one: those of the last release, which say it as here, share the log with new ones.
+/// Tests a rolling upgrade, in which old and new notifiers share the delivery log. The SQL is the previous
+/// release's.
 @RealPostgres
 class LastReleaseTest {
 
@@ -42,7 +43,7 @@ class LastReleaseTest {
     }
 
     @Test
-    void whatOneLeavesTheOtherTakes(PostgresServer postgres) throws SQLException, LogUnavailable {
+    void oldAndNewVersionsReadEachOthersRows(PostgresServer postgres) throws SQLException, LogUnavailable {
         source.setUrl(postgres.jdbcUrl());
         Flyway.configure()
                 .dataSource(source)

@@ -48,7 +48,7 @@ class OutcomeWriterTest {
     }
 
     @Test
-    void aDatabaseThatCannotKeepUpHoldsNobodyForLongAndGetsEverything(PostgresServer postgres)
+    void slowDatabaseBlocksWritersBrieflyAndLosesNothing(PostgresServer postgres)
             throws SQLException, InterruptedException, LogUnavailable {
         PGSimpleDataSource source = new PGSimpleDataSource();
         source.setUrl(postgres.jdbcUrl());

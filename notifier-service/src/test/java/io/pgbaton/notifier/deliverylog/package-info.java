@@ -1,4 +1,4 @@
-/// The delivery log on a real database.
+/// Tests the delivery log against a real database.
 @NullMarked
 package io.pgbaton.notifier.deliverylog;
 

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class CountersTest {
 
     @Test
-    void anEventOfTheYear9999IsNoLatencyAndNoFault() {
+    void ignoresLatencyOfEventFromFarFuture() {
         SimpleMeterRegistry registry = new SimpleMeterRegistry();
         Counters counters = new Counters(registry);
         QueuedDelivery queued = new QueuedDelivery(

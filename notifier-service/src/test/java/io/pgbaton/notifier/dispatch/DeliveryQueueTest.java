@@ -45,7 +45,7 @@ class DeliveryQueueTest {
     }
 
     @Test
-    void aClustersDeliveriesToOneReceiverGoOneByOneInTheOrderOfTheEvents() {
+    void sendsLaneOneAtATimeInEventOrder() {
         QueuedDelivery second = added("orders", HOOK, 2);
         QueuedDelivery first = added("orders", HOOK, 1);
 
@@ -56,7 +56,7 @@ class DeliveryQueueTest {
     }
 
     @Test
-    void oneReceiverDoesNotHoldBackAnother() {
+    void receiversDoNotBlockEachOther() {
         QueuedDelivery stuck = added("orders", HOOK, 1);
         QueuedDelivery mail = added("orders", MAIL, 1);
 
@@ -64,7 +64,7 @@ class DeliveryQueueTest {
     }
 
     @Test
-    void oneReceiverGetsNoMoreAtOnceThanItsWidth() {
+    void limitsConcurrencyPerReceiver() {
         added("a", HOOK, 1);
         added("b", HOOK, 2);
         added("c", HOOK, 3);
@@ -74,7 +74,7 @@ class DeliveryQueueTest {
     }
 
     @Test
-    void whatWaitsForItsNextAttemptHoldsBackThoseBehindItForAWhileOnly() {
+    void failedDeliveryBlocksLaneOnlyForHoldBack() {
         QueuedDelivery first = added("orders", HOOK, 1);
         QueuedDelivery second = added("orders", HOOK, 2);
         queue.takeDue(NOW);
@@ -85,7 +85,7 @@ class DeliveryQueueTest {
     }
 
     @Test
-    void aReceiverThatFailsAgainAndAgainIsLeftAloneThenProbedWithOne() {
+    void opensBreakerAndThenSendsOneProbe() {
         List<QueuedDelivery> queuedDeliveries = List.of(added("a", HOOK, 1), added("b", HOOK, 2), added("c", HOOK, 3));
         for (QueuedDelivery queued : queue.takeDue(NOW)) {
             queue.attempted(queued, FAILED, NOW);
@@ -99,7 +99,7 @@ class DeliveryQueueTest {
     }
 
     @Test
-    void theSameDeliveryIsHereOnce() {
+    void ignoresDuplicateDelivery() {
         QueuedDelivery queued = added("orders", HOOK, 1);
 
         assertThat(queue.add(queued)).isFalse();
@@ -107,7 +107,7 @@ class DeliveryQueueTest {
     }
 
     @Test
-    void whatIsUnderWayIsNotWithdrawn() {
+    void doesNotWithdrawInFlightDelivery() {
         QueuedDelivery first = added("orders", HOOK, 1);
         QueuedDelivery second = added("orders", HOOK, 2);
         queue.takeDue(NOW);
@@ -117,7 +117,7 @@ class DeliveryQueueTest {
     }
 
     @Test
-    void whatResolvesNeverOvertakesWhatOpened() {
+    void resolutionNeverOvertakesAlert() {
         QueuedDelivery opens = ofIncident("inc_1", 1);
         QueuedDelivery resolves = ofIncident("inc_1", 2);
         QueuedDelivery other = ofIncident("inc_2", 3);
@@ -132,7 +132,7 @@ class DeliveryQueueTest {
     }
 
     @Test
-    void whatWaitsForItsTimeHoldsNothingBack() {
+    void deliveryThatIsNotDueDoesNotBlockLane() {
         QueuedDelivery later = ofIncident("inc_1", 1);
         queue.done(later);
         queue.add(later.with(Progress.fresh(NOW.plusSeconds(60))));
@@ -142,7 +142,7 @@ class DeliveryQueueTest {
     }
 
     @Test
-    void whatFailedAndThenWaitsForItsTimeHoldsNothingBack() {
+    void postponedDeliveryDoesNotBlockLaneAfterFailure() {
         QueuedDelivery consequence = ofIncident("inc_1", 1);
         queue.takeDue(NOW);
         QueuedDelivery failed = failedUntil(consequence, NOW.plusSeconds(5));
@@ -153,7 +153,7 @@ class DeliveryQueueTest {
     }
 
     @Test
-    void anEscalationThatWaitsForItsTimeHoldsBackNothingOfItsIncident() {
+    void pendingEscalationDoesNotBlockItsIncident() {
         QueuedDelivery opens = ofIncident("inc_1", 1);
         queue.done(opens);
         Delivery escalates = Delivery.of(opens.delivery().notice().as(Turn.ESCALATES, "inc_1"), "escalated", HOOK);
@@ -164,7 +164,7 @@ class DeliveryQueueTest {
     }
 
     @Test
-    void aReceiverGetsNoMoreInASecondThanItTakes() {
+    void enforcesRateLimit() {
         queue.pace(Map.of(HOOK, 1), NOW);
         QueuedDelivery first = added("a", HOOK, 1);
         added("b", HOOK, 2);
@@ -186,7 +186,7 @@ class DeliveryQueueTest {
     }
 
     @Test
-    void whatWaitsForItsTimeIsFoundThenWhateverWentMeanwhile() {
+    void wakesPostponedDeliveryWhenDue() {
         Instant later = NOW.plusSeconds(30);
         QueuedDelivery waiting = queued("orders", HOOK, 1);
         waiting = waiting.with(waiting.progress().postponed(later));

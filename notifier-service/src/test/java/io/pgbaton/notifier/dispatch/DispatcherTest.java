@@ -37,7 +37,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.postgresql.ds.PGSimpleDataSource;
 
-/// Attempts that no thread waits for.
+/// Tests non-blocking delivery attempts.
 class DispatcherTest implements Courier, DeadLetterQueue {
 
     private static final AttemptOutcome DELIVERED = new AttemptOutcome.Delivered("HTTP 204");
@@ -77,14 +77,14 @@ class DispatcherTest implements Courier, DeadLetterQueue {
     @Override
     public Optional<CompletionStage<AttemptOutcome>> begin(Delivery delivery) {
         if (delivery.event().cluster().name().equals("broken")) {
-            throw new IllegalStateException("a fault of ours");
+            throw new IllegalStateException("simulated bug");
         }
         return Optional.of(begun.computeIfAbsent(delivery.id(), _ -> new CompletableFuture<>()));
     }
 
     @Override
     public AttemptOutcome deliver(Delivery delivery) {
-        throw new AssertionError("nobody has to wait for " + delivery);
+        throw new AssertionError("Unexpected blocking attempt for " + delivery);
     }
 
     @Override
@@ -98,7 +98,7 @@ class DispatcherTest implements Courier, DeadLetterQueue {
     }
 
     private void arrives(String id) {
-        Objects.requireNonNull(begun.get(id), "it was not begun").complete(DELIVERED);
+        Objects.requireNonNull(begun.get(id), "the attempt was not started").complete(DELIVERED);
     }
 
     private String happens(String cluster, int offset) {
@@ -112,7 +112,7 @@ class DispatcherTest implements Courier, DeadLetterQueue {
     }
 
     @Test
-    void theNextOfAClusterBeginsWhenTheOneBeforeHasArrived() {
+    void startsNextDeliveryAfterPreviousSucceeds() {
         String first = happens("orders", 0);
         String second = happens("orders", 1);
         dispatcher.begin();
@@ -126,7 +126,7 @@ class DispatcherTest implements Courier, DeadLetterQueue {
     }
 
     @Test
-    void aFaultOfOursFailsItsAttemptAndNoOther() {
+    void internalErrorFailsOnlyItsOwnAttempt() {
         happens("broken", 0);
         String other = happens("orders", 1);
         dispatcher.begin();
@@ -140,12 +140,12 @@ class DispatcherTest implements Courier, DeadLetterQueue {
                                 Objects.requireNonNull(left.progress().last())
                                         .outcome()
                                         .reply())
-                        .contains("a fault of ours"));
+                        .contains("simulated bug"));
         assertThat(offsets.marks()).containsEntry(0, 0L);
     }
 
     @Test
-    void withoutRoomToWriteOneDownTheOthersStillBegin() {
+    void keepsDispatchingWhenOutcomeBufferIsFull() {
         int reserved = 0;
         while (writer.reserve()) {
             reserved++;
@@ -162,7 +162,7 @@ class DispatcherTest implements Courier, DeadLetterQueue {
     }
 
     @Test
-    void whatArrivesWhileItStopsIsWrittenDown() throws InterruptedException {
+    void recordsAttemptThatCompletesDuringShutdown() throws InterruptedException {
         String id = happens("orders", 0);
         dispatcher.start();
         await().atMost(PATIENCE).until(() -> begun.containsKey(id));

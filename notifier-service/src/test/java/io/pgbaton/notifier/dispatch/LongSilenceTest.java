@@ -35,7 +35,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.postgresql.ds.PGSimpleDataSource;
 
-/// A receiver that is away for a day, and for days, by a clock that the test moves.
+/// Simulates receiver outages of one or more days with a manual clock.
 class LongSilenceTest {
 
     private static final Instant BEGIN = Instant.parse("2026-11-23T04:00:00Z");
@@ -72,7 +72,7 @@ class LongSilenceTest {
 
         @Override
         public void announce(QueuedDelivery queued, String why) {
-            // nobody listens here
+            // Not needed in this test.
         }
     };
 
@@ -133,7 +133,7 @@ class LongSilenceTest {
     }
 
     @Test
-    void afterADayEverythingArrivesOnce() {
+    void deliversEverythingOnceAfterOneDayOutage() {
         String first = happens(1);
         pass(Duration.ofHours(10));
         String second = happens(2);
@@ -147,7 +147,7 @@ class LongSilenceTest {
     }
 
     @Test
-    void whatIsTooOldIsADeadLetterAndAllElseArrivesOnce() {
+    void deadLettersExpiredDeliveriesAndDeliversTheRestOnce() {
         away = Duration.ofDays(4);
         String first = happens(1);
         pass(Duration.ofHours(80));

@@ -15,7 +15,7 @@ class OffsetTrackerTest {
     private final OffsetTracker offsetTracker = new OffsetTracker();
 
     @Test
-    void withNothingUnsettledTheMarkIsBehindTheLastEventRead() {
+    void commitsPastLastEventWhenAllAreSettled() {
         offsetTracker.begin(0, 10);
         offsetTracker.read(new EventPosition(0, 10), Set.of(), NOW);
         offsetTracker.read(new EventPosition(0, 14), Set.of(), NOW);
@@ -24,7 +24,7 @@ class OffsetTrackerTest {
     }
 
     @Test
-    void theMarkNeverPassesAnUnsettledEvent() {
+    void neverCommitsPastUnsettledEvent() {
         offsetTracker.begin(0, 0);
         offsetTracker.read(new EventPosition(0, 0), Set.of("a", "b"), NOW);
         offsetTracker.read(new EventPosition(0, 1), Set.of("c"), NOW);
@@ -38,7 +38,7 @@ class OffsetTrackerTest {
     }
 
     @Test
-    void partitionsAreMarkedApart() {
+    void tracksPartitionsIndependently() {
         offsetTracker.begin(0, 0);
         offsetTracker.begin(1, 5);
         offsetTracker.read(new EventPosition(0, 0), Set.of("a"), NOW);
@@ -48,7 +48,7 @@ class OffsetTrackerTest {
     }
 
     @Test
-    void aPartitionThatWasTakenAwayIsNoLongerMarked() {
+    void ignoresRevokedPartition() {
         offsetTracker.begin(0, 0);
         offsetTracker.read(new EventPosition(0, 0), Set.of("a"), NOW);
         offsetTracker.forget(0);
