@@ -222,7 +222,7 @@ final class Agent implements AutoCloseable {
         // Return startup garbage to the host. The next collection may be hours away.
         System.gc();
         // pgbaton-aot stops a training run when it sees this log line.
-        LOG.debug("the start is over");
+        LOG.debug("Startup complete");
     }
 
     private NodePage page() {

@@ -1,4 +1,4 @@
-/// The agent that runs on the host of each PostgreSQL server. Start reading at [io.pgbaton.agent.moves.Reconciler].
+/// The node agent: its entry point, the wiring of its components, and the loop that executes each move.
 @NullMarked
 package io.pgbaton.agent;
 

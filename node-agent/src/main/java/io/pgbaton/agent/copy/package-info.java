@@ -1,5 +1,4 @@
-/// Clones another server or a backup into the data directory: `pg_basebackup`, pgBackRest and Barman, and the
-/// directory layout of the copy.
+/// Clones a data directory with pg_basebackup, pgBackRest or Barman, and installs it with its tablespaces and WAL.
 @NullMarked
 package io.pgbaton.agent.copy;
 

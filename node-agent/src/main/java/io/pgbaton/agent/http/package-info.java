@@ -1,4 +1,4 @@
-/// The agent's HTTP endpoints for load balancers, Prometheus and other agents.
+/// The agent's HTTP server, and its endpoints for load balancers, Prometheus and other agents.
 @NullMarked
 package io.pgbaton.agent.http;
 

@@ -1,5 +1,5 @@
-/// Decides what the agent does next, as pure functions of the server's state, the node's durable state and the
-/// decision log.
+/// Decides what the agent does next: moves, promotion steps, standby repairs, and plans for replication slots and
+/// PgBouncer. These are pure functions of the server's state, the node's durable state and the decision log.
 @NullMarked
 package io.pgbaton.agent.moves;
 

@@ -1,4 +1,4 @@
-/// Monitors the local server with probes that have timeouts, and detects problems that need an operator.
+/// Monitors the local server with time-limited probes, and determines the cause when it is unhealthy.
 @NullMarked
 package io.pgbaton.agent.observe;
 

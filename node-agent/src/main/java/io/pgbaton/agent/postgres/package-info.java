@@ -1,4 +1,4 @@
-/// Starts, stops, promotes and configures the local PostgreSQL server.
+/// Controls the local PostgreSQL server: its processes, data directory, settings and connections.
 @NullMarked
 package io.pgbaton.agent.postgres;
 

@@ -50,7 +50,7 @@ public final class Remedies {
                     means);
         }
         return found.cause().equals(tried.rewound())
-                ? clone("after a rewind, this server has still " + found.cause(), tried, means)
+                ? clone("the rewind did not help: this server is still " + found.cause(), tried, means)
                 : new Remedy.Rewind();
     }
 

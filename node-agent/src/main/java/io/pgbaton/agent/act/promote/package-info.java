@@ -1,4 +1,5 @@
-/// Responds to elections and promotes the server when it is elected.
+/// The agent's role in a failover or switchover: fencing a primary, responding to elections and promoting a
+/// standby.
 @NullMarked
 package io.pgbaton.agent.act.promote;
 

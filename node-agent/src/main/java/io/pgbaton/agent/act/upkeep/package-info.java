@@ -1,4 +1,4 @@
-/// Background maintenance that is independent of moves: settings, replication slots, certificates and PgBouncer.
+/// The context in which moves run, and the routine upkeep of the server, its replication slots and PgBouncer.
 @NullMarked
 package io.pgbaton.agent.act.upkeep;
 
