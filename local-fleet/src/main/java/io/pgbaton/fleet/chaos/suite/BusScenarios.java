@@ -240,7 +240,7 @@ final class BusScenarios {
 
     private static long timesCaughtUp(Testbed testbed, NodePlan node) {
         try (Stream<String> log = Files.lines(testbed.fleet().folder().agentLog(node), StandardCharsets.ISO_8859_1)) {
-            return log.filter(line -> line.contains("the decision log is read to its end"))
+            return log.filter(line -> line.contains("Caught up with the decision log"))
                     .count();
         } catch (IOException e) {
             throw new UncheckedIOException("Cannot read the agent log of " + node.label(), e);
