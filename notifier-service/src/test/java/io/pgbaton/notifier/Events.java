@@ -30,7 +30,7 @@ public final class Events {
         return of(
                 EventKind.FAILOVER_PROMOTE,
                 cluster,
-                "n2 is primary, n1 was lost: its server is gone and its agent gave the lease back");
+                "n2 is primary, n1 was lost: its server stopped and its agent released the lease");
     }
 
     public static ClusterEvent of(EventKind kind, String cluster, String details) {

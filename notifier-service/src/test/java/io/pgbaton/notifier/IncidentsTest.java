@@ -71,7 +71,7 @@ class IncidentsTest {
 
     private void happens(EventKind... kinds) {
         for (EventKind kind : kinds) {
-            notifier.publish(Events.of(kind, cluster, "so it is"));
+            notifier.publish(Events.of(kind, cluster, "test details"));
         }
     }
 
@@ -132,7 +132,7 @@ class IncidentsTest {
     }
 
     private ClusterEvent answering(EventKind kind) {
-        ClusterEvent event = Events.of(kind, cluster, "so it is");
+        ClusterEvent event = Events.of(kind, cluster, "test details");
         return new ClusterEvent(
                 event.id(),
                 event.at(),

@@ -192,7 +192,7 @@ class NotifierServiceTest {
     @Test
     void resolvesIncidentManuallyOnlyOnce() throws IOException {
         await().atMost(PATIENCE).until(() -> get("/q/health/ready").statusCode() == 200);
-        publish(Events.of(EventKind.SERVER_DOWN, "declared-over", "so it is"));
+        publish(Events.of(EventKind.SERVER_DOWN, "declared-over", "test details"));
         await().atMost(PATIENCE).until(() -> get("/api/v1/incidents").body().contains("declared-over"));
         String id = json("/api/v1/incidents").at("/0/id").asText();
         String resolve = "/api/v1/incidents/" + id + "/resolve";
@@ -201,7 +201,7 @@ class NotifierServiceTest {
                 .isEqualTo(200);
 
         await().atMost(PATIENCE).until(() -> !get("/api/v1/incidents").body().contains(id));
-        assertThat(get("/api/v1/incidents?all=true").body()).contains("resolved this incident: so it is");
+        assertThat(get("/api/v1/incidents?all=true").body()).contains("resolved this incident: test details");
         assertThat(ask("POST", resolve, "{\"by\":\"alice\"}", "", "").statusCode())
                 .isEqualTo(409);
     }

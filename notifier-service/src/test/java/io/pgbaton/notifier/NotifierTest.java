@@ -355,7 +355,7 @@ class NotifierTest {
         notifier.subscribe(yaml("node_*"));
         await().atMost(PATIENCE).until(() -> {
             int before = mailbox.messages().size();
-            notifier.publish(Events.of(EventKind.SERVER_UP, cluster, "n1 answers"));
+            notifier.publish(Events.of(EventKind.SERVER_UP, cluster, "n1 is up"));
             notifier.publish(Events.of(EventKind.NODE_REJOIN, cluster, "n1 is back"));
             await().atMost(PATIENCE)
                     .until(() -> mailbox.messages().size() > before

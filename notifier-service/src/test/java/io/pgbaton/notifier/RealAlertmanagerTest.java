@@ -80,7 +80,7 @@ class RealAlertmanagerTest {
 
     @Test
     void firesOnEveryReplicaAfterRestartAndResolves() {
-        notifier.publish(Events.of(EventKind.SERVER_DOWN, cluster, "the server is crashed"));
+        notifier.publish(Events.of(EventKind.SERVER_DOWN, cluster, "the server crashed"));
         await().atMost(PATIENCE).untilAsserted(() -> {
             assertThat(first.firing(cluster)).containsExactly("PgbatonNodeDown");
             assertThat(second.firing(cluster)).containsExactly("PgbatonNodeDown");
@@ -89,7 +89,7 @@ class RealAlertmanagerTest {
         second.restartEmpty();
         await().atMost(PATIENCE).until(() -> second.firing(cluster).equals(List.of("PgbatonNodeDown")));
 
-        notifier.publish(Events.of(EventKind.SERVER_UP, cluster, "the server answers again"));
+        notifier.publish(Events.of(EventKind.SERVER_UP, cluster, "the server is up again"));
         await().atMost(PATIENCE)
                 .untilAsserted(() -> assertThat(notifications())
                         .containsExactly("firing PgbatonNodeDown", "resolved PgbatonNodeDown"));

@@ -49,7 +49,7 @@ public final class ReceivingMailbox implements AutoCloseable {
         @Override
         public void recipient(String recipient) throws RejectException {
             if (toReject.getAndUpdate(left -> Math.max(0, left - 1)) > 0) {
-                throw new RejectException(rejectWith, "not now, said the mailbox");
+                throw new RejectException(rejectWith, "not now, try again later");
             }
         }
 

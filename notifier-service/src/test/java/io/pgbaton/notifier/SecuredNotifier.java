@@ -136,7 +136,7 @@ public final class SecuredNotifier implements QuarkusTestResourceLifecycleManage
         String sent =
                 exchange.getRequestURI() + " " + exchange.getRequestHeaders().getFirst("Authorization") + " "
                         + new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
-        byte[] answer = ("what is " + sent).getBytes(StandardCharsets.UTF_8);
+        byte[] answer = ("invalid request: " + sent).getBytes(StandardCharsets.UTF_8);
         exchange.sendResponseHeaders(500, answer.length);
         exchange.getResponseBody().write(answer);
         exchange.close();

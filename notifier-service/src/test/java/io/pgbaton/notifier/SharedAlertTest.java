@@ -51,7 +51,7 @@ class SharedAlertTest {
 
     private ClusterEvent[] all(EventKind kind) {
         return IntStream.range(0, CLUSTERS)
-                .mapToObj(i -> Events.of(kind, fleet + "-" + i, "so it is"))
+                .mapToObj(i -> Events.of(kind, fleet + "-" + i, "test details"))
                 .toArray(ClusterEvent[]::new);
     }
 

@@ -53,7 +53,7 @@ class StormDrillTest {
 
     private ClusterEvent[] all(EventKind kind) {
         return IntStream.range(0, CLUSTERS)
-                .mapToObj(i -> Events.of(kind, fleet + "-storm-" + i, "so it is"))
+                .mapToObj(i -> Events.of(kind, fleet + "-storm-" + i, "test details"))
                 .toArray(ClusterEvent[]::new);
     }
 
@@ -77,7 +77,7 @@ class StormDrillTest {
             notifier.pooled().start();
             await().atMost(PATIENCE).until(notifier::isReady);
             long calm = System.nanoTime();
-            notifier.publish(Events.of(EventKind.FAILOVER_STARTED, fleet + "-before", "so it is"));
+            notifier.publish(Events.of(EventKind.FAILOVER_STARTED, fleet + "-before", "test details"));
             await().pollInterval(Duration.ofMillis(10))
                     .atMost(PATIENCE)
                     .until(() ->

@@ -110,7 +110,7 @@ class TakenOnTest {
                 new ClusterEvent.Outcome(
                         false,
                         Severity.ERROR,
-                        "not again so soon",
+                        "failed over recently",
                         Map.of("reason", Reason.FAILED_OVER_LATELY.name()))));
         String key = alertOpened();
 
@@ -148,7 +148,7 @@ class TakenOnTest {
 
     @Test
     void sendsResolutionToEscalationReceivers() {
-        notifier.publish(Events.of(EventKind.FAILOVER_REFUSED, cluster, "no standby is there"));
+        notifier.publish(Events.of(EventKind.FAILOVER_REFUSED, cluster, "no standby is available"));
         alertOpened();
 
         await().atMost(PATIENCE).until(() -> boss.messages().size() == 1);

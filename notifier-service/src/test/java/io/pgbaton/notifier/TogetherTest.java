@@ -79,7 +79,7 @@ class TogetherTest {
     @Test
     void batchesManyEventsIntoFewRequests() {
         ClusterEvent[] events = IntStream.range(0, CLUSTERS)
-                .mapToObj(i -> Events.of(EventKind.AGENT_START, fleet + "-" + i, "here it is"))
+                .mapToObj(i -> Events.of(EventKind.AGENT_START, fleet + "-" + i, "agent started"))
                 .toArray(ClusterEvent[]::new);
         notifier.publish(events);
 

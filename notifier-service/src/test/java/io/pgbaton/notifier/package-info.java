@@ -1,4 +1,4 @@
-/// io.pgbaton.notifier
+/// Tests for the notifier as a whole, and shared fixtures.
 @NullMarked
 package io.pgbaton.notifier;
 

@@ -71,7 +71,7 @@ class AlertmanagerTest {
     @Test
     void resolvesAlertWithSameLabels() throws Exception {
         JsonNode lost = told(Events.of(EventKind.FAILOVER_STARTED, "orders", "primary n1 is lost"));
-        JsonNode worse = told(Events.of(EventKind.FAILOVER_REFUSED, "orders", "nobody can be promoted"));
+        JsonNode worse = told(Events.of(EventKind.FAILOVER_REFUSED, "orders", "no standby can be promoted"));
         JsonNode over = told(Events.failover("orders"));
 
         assertThat(lost.at("/labels/alertname").asText()).isEqualTo("PgbatonPrimaryLost");

@@ -1,4 +1,4 @@
-/// io.pgbaton.notifier.config
+/// Tests for parsing and validating subscriptions.
 @NullMarked
 package io.pgbaton.notifier.config;
 

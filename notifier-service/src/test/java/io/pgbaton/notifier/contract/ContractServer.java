@@ -114,7 +114,7 @@ public final class ContractServer implements AutoCloseable {
         Transport transport = new Transport(
                 Duration.ofSeconds(10),
                 Clock.fixed(NOW, ZoneOffset.UTC),
-                new Transport.Ways(HTTP, (_, _) -> new AttemptOutcome.Refused("no Kafka here")),
+                new Transport.Ways(HTTP, (_, _) -> new AttemptOutcome.Refused("Kafka is not used")),
                 Optional.empty(),
                 Optional.of(URI.create("https://pgbaton.example.com/")));
         return endpoint.deliver(Events.delivery(event, "all", endpoint.target()), transport);

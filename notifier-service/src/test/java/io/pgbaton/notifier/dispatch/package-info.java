@@ -1,4 +1,4 @@
-/// The deliveries under way: queued in order per cluster and target, attempted, and recorded however they end.
+/// Tests for the delivery queue, the dispatcher and offset tracking.
 @NullMarked
 package io.pgbaton.notifier.dispatch;
 

@@ -57,7 +57,7 @@ class EmailChannelTest {
     }
 
     @Test
-    void aMailHasTheDeliverysIdItsIncidentAndBothTexts() throws Exception {
+    void sendsMultipartEmailWithDeliveryIdAndThreadHeaders() throws Exception {
         try (ReceivingMailbox mailbox = new ReceivingMailbox()) {
             assertThat(send(mailbox.port(), Smtp.Tls.DISABLED, "", Optional.empty()))
                     .isInstanceOf(AttemptOutcome.Delivered.class);
@@ -75,7 +75,7 @@ class EmailChannelTest {
     }
 
     @Test
-    void aMailThatWasTakenIsDeliveredAlsoWhenTheServerHangsUpAfterwards() throws Exception {
+    void succeedsIfServerDisconnectsAfterAcceptingMessage() throws Exception {
         try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             Thread.ofVirtual().start(() -> takeAndHangUp(server));
 
@@ -88,7 +88,7 @@ class EmailChannelTest {
         try (Socket client = server.accept();
                 BufferedReader in =
                         new BufferedReader(new InputStreamReader(client.getInputStream(), StandardCharsets.UTF_8))) {
-            // the client gets a reset instead of an answer to its goodbye
+            // Reset the connection instead of replying to QUIT.
             client.setSoLinger(true, 0);
             String answer = "220 hello";
             boolean mail = false;
@@ -110,7 +110,7 @@ class EmailChannelTest {
     }
 
     @Test
-    void twoAttemptsSendTheSameMail() {
+    void usesSameMessageIdForEveryAttempt() {
         try (ReceivingMailbox mailbox = new ReceivingMailbox()) {
             send(mailbox.port(), Smtp.Tls.DISABLED, "", Optional.empty());
             send(mailbox.port(), Smtp.Tls.OPTIONAL, "", Optional.empty());
@@ -120,7 +120,7 @@ class EmailChannelTest {
     }
 
     @Test
-    void startTlsAndLoginWorkWithACertificateThatIsTrusted() throws Exception {
+    void sendsWithStartTlsAndAuthentication() throws Exception {
         try (ReceivingMailbox mailbox = secured()) {
             assertThat(send(mailbox.port(), Smtp.Tls.REQUIRED, certificate(), login("right")))
                     .isInstanceOf(AttemptOutcome.Delivered.class);
@@ -129,7 +129,7 @@ class EmailChannelTest {
     }
 
     @Test
-    void aCertificateThatNobodyTrustsGetsNoMail() throws Exception {
+    void failsWithUntrustedCertificate() throws Exception {
         try (ReceivingMailbox mailbox = secured()) {
             assertThat(send(mailbox.port(), Smtp.Tls.REQUIRED, "", login("right")))
                     .isInstanceOf(AttemptOutcome.Failed.class);
@@ -138,17 +138,17 @@ class EmailChannelTest {
     }
 
     @Test
-    void aWrongPasswordIsTriedAgainAndNeverRepeatedInTheReply() throws Exception {
+    void retriesWrongPasswordWithoutExposingIt() throws Exception {
         try (ReceivingMailbox mailbox = secured()) {
             AttemptOutcome outcome = send(mailbox.port(), Smtp.Tls.REQUIRED, certificate(), login("wrong-password"));
 
             assertThat(outcome).isInstanceOf(AttemptOutcome.Failed.class);
-            assertThat(outcome.reply()).contains("login refused").doesNotContain("wrong-password");
+            assertThat(outcome.reply()).contains("authentication failed").doesNotContain("wrong-password");
         }
     }
 
     @Test
-    void withoutStartTlsARequiredOneSendsNothing() {
+    void failsIfRequiredStartTlsIsUnavailable() {
         try (ReceivingMailbox mailbox = new ReceivingMailbox()) {
             assertThat(send(mailbox.port(), Smtp.Tls.REQUIRED, "", Optional.empty()))
                     .isInstanceOf(AttemptOutcome.Failed.class);
@@ -157,7 +157,7 @@ class EmailChannelTest {
     }
 
     @Test
-    void aTemporaryRefusalIsTriedAgainAndAPermanentOneIsNot() {
+    void retriesTemporaryButNotPermanentRejection() {
         try (ReceivingMailbox mailbox = new ReceivingMailbox()) {
             mailbox.rejectNext(1, 451);
             assertThat(send(mailbox.port(), Smtp.Tls.DISABLED, "", Optional.empty()))
@@ -173,7 +173,7 @@ class EmailChannelTest {
     }
 
     @Test
-    void aServerThatIsNotThereIsTriedAgain() {
+    void retriesWhenServerIsDown() {
         ReceivingMailbox gone = new ReceivingMailbox();
         gone.close();
 
@@ -182,7 +182,7 @@ class EmailChannelTest {
     }
 
     @Test
-    void anEventWithoutATermBelongsToNoIncident() {
+    void omitsThreadHeadersWithoutIncidentOrTerm() {
         try (ReceivingMailbox mailbox = new ReceivingMailbox()) {
             ClusterEvent event = Events.ofKind("x", Severity.INFO, "orders");
             Smtp smtp = new Smtp(

@@ -22,7 +22,7 @@ class EmailTextTest {
     }
 
     @Test
-    void theSubjectSaysClusterWhatAndTerm() {
+    void subjectHasClusterEventAndTerm() {
         assertThat(mail(Events.of(EventKind.FAILOVER_PROMOTE, "orders", "n2 is primary"))
                         .subject())
                 .isEqualTo("[orders] FAILOVER: n2 is primary (term 5)");
@@ -32,7 +32,7 @@ class EmailTextTest {
     }
 
     @Test
-    void aLongStoryIsCutBetweenWords() {
+    void truncatesLongSubjectAtWordBoundary() {
         String subject = mail(Events.of(EventKind.FAILOVER_PROMOTE, "orders", "n2 is primary ".repeat(30)))
                 .subject();
 
@@ -40,7 +40,7 @@ class EmailTextTest {
     }
 
     @Test
-    void nothingInAnEventBreaksOutOfItsLineOrItsElement() {
+    void preventsHeaderAndHtmlInjection() {
         EmailText mail = mail(Events.of(EventKind.SERVER_DOWN, "orders", "x\r\nBcc: y@z <script>alert(1)</script>"));
 
         assertThat(mail.subject()).doesNotContain("\n", "\r");
@@ -48,7 +48,7 @@ class EmailTextTest {
     }
 
     @Test
-    void plainTextHoldsEverything() {
+    void plainTextContainsAllFacts() {
         ClusterEvent event = Events.failover("orders");
 
         assertThat(mail(event).plain())
@@ -63,7 +63,7 @@ class EmailTextTest {
 
     @ParameterizedTest
     @EnumSource(EventKind.class)
-    void everyKindMakesAMailEvenWithoutDetails(EventKind kind) {
+    void rendersEveryEventTypeWithoutDetails(EventKind kind) {
         EmailText mail = mail(Events.of(kind, "orders", ""));
 
         assertThat(mail.subject()).startsWith("[orders] ").endsWith("(term 5)");
@@ -71,15 +71,15 @@ class EmailTextTest {
     }
 
     @Test
-    void aKindFromANewerVersionMakesOneToo() {
+    void rendersUnknownEventType() {
         assertThat(mail(Events.ofKind("moon_eclipsed", Severity.ERROR, "orders"))
                         .subject())
                 .isEqualTo("[orders] MOON ECLIPSED: something new");
     }
 
-    /// For a person to look at.
+    /// Writes sample emails for manual review.
     @Test
-    void samplesAreWrittenBesideTheTestReports() throws IOException {
+    void writesSampleEmails() throws IOException {
         Path folder = Files.createDirectories(Path.of("target", "mails"));
         EmailText mail = mail(Events.failover("orders"));
 

@@ -1,4 +1,4 @@
-/// The channel for people: an event as a mail, sent over SMTP.
+/// Tests for rendering and sending email.
 @NullMarked
 package io.pgbaton.notifier.email;
 

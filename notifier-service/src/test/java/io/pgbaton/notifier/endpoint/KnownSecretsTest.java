@@ -10,7 +10,7 @@ class KnownSecretsTest {
     private final KnownSecrets secrets = new KnownSecrets();
 
     @Test
-    void noneIsShownAlsoWhenItIsCutOff() {
+    void masksCompleteAndTruncatedSecrets() {
         secrets.add("0123456789abcdef0123456789ABCDEF");
         secrets.add("https://hooks.example.com/services/T00000000/XXXXXXXXXXXXXXXXXXXXXXXX");
         secrets.add("whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw");
@@ -23,7 +23,7 @@ class KnownSecretsTest {
         assertThat(secrets.masked("key MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw")).isEqualTo("key ***");
         assertThat(secrets.masked("you sent 0123456789abc")).isEqualTo("you sent ***");
         assertThat(secrets.masked(AttemptOutcome.Failed.because("HTTP 500: ab")).reply())
-                .as("too short to tell from other words")
+                .as("too short to mask")
                 .isEqualTo("HTTP 500: ab");
     }
 }

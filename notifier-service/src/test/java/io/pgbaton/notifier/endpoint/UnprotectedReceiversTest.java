@@ -17,7 +17,7 @@ import java.util.logging.Logger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Receivers that are told without TLS are named when the subscriptions are read.
+/// Tests the warning about receivers that do not use TLS.
 class UnprotectedReceiversTest {
 
     private static final Map<String, String> ENVIRONMENT = Map.of("KEY", "whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw");
@@ -38,19 +38,19 @@ class UnprotectedReceiversTest {
     }
 
     @Test
-    void whoIsToldWithoutTlsIsNamedByHostAlone() throws Exception {
+    void listsUnencryptedReceiversByHostOnly() throws Exception {
         assertThat(directory("disabled", "mail.example").unprotected())
                 .containsExactly("http://hooks.example/…", "smtp://mail.example");
     }
 
     @Test
-    void onThisHostNobodyListensIn() throws Exception {
+    void ignoresLoopbackAndTlsServers() throws Exception {
         assertThat(directory("disabled", "localhost").unprotected()).containsExactly("http://hooks.example/…");
         assertThat(directory("required", "mail.example").unprotected()).containsExactly("http://hooks.example/…");
     }
 
     @Test
-    void theLogWarnsOfThemAtTheStartAndAfterAChange(@TempDir Path folder) throws Exception {
+    void warnsAtStartupAndAfterReload(@TempDir Path folder) throws Exception {
         Path file = folder.resolve("subscriptions.yaml");
         Logger log = Logger.getLogger(SubscriptionsWatch.class.getName());
         Warnings warnings = new Warnings();
@@ -67,8 +67,8 @@ class UnprotectedReceiversTest {
         }
 
         assertThat(warnings.lines).hasSize(2).noneMatch(line -> line.contains("T0P-S3CRET"));
-        assertThat(warnings.lines.getFirst()).contains("told without TLS", "http://first.test/…");
-        assertThat(warnings.lines.getLast()).contains("told without TLS", "http://second.test/…");
+        assertThat(warnings.lines.getFirst()).contains("do not use TLS", "http://first.test/…");
+        assertThat(warnings.lines.getLast()).contains("do not use TLS", "http://second.test/…");
     }
 
     private static void subscribe(Path file, String url) throws IOException {

@@ -31,7 +31,7 @@ class IncidentRulesTest {
     }
 
     @Test
-    void whatBelongsTogetherHasOneId() {
+    void relatedEventsShareIncidentId() {
         Notice down = happens(EventKind.SERVER_DOWN, 0);
         Notice also = happens(EventKind.STANDBY_FAILURE, 5);
         Notice taken = happens(ofIncident(down), ++offset, 10);
@@ -49,7 +49,7 @@ class IncidentRulesTest {
     }
 
     @Test
-    void whoeverTellsTheEndItHasTheLabelsOfTheBeginning() {
+    void resolutionInheritsLabelsOfOpeningEvent() {
         Map<String, String> payments = Map.of("team", "payments");
         happens(Events.of(EventKind.SERVER_DOWN, "orders", "").labelled(payments), ++offset, 0);
 
@@ -58,7 +58,7 @@ class IncidentRulesTest {
     }
 
     @Test
-    void aSecondAcknowledgementIsNoNews() {
+    void ignoresSecondAcknowledgement() {
         Notice down = happens(EventKind.SERVER_DOWN, 0);
 
         assertThat(happens(ofIncident(down), ++offset, 10).turn()).isEqualTo(Turn.ACKNOWLEDGES);
@@ -66,7 +66,7 @@ class IncidentRulesTest {
     }
 
     private static ClusterEvent ofIncident(Notice notice) {
-        ClusterEvent event = Events.of(EventKind.INCIDENT_ACKNOWLEDGED, "orders", "alice took it on");
+        ClusterEvent event = Events.of(EventKind.INCIDENT_ACKNOWLEDGED, "orders", "acknowledged by alice");
         return new ClusterEvent(
                 event.id(),
                 event.at(),
@@ -77,7 +77,7 @@ class IncidentRulesTest {
     }
 
     @Test
-    void whatComesBackSoonWasNotOver() {
+    void reopensIncidentWithinSettlePeriod() {
         Notice down = happens(EventKind.SERVER_DOWN, 0);
         happens(EventKind.SERVER_UP, 10);
         Notice again = happens(EventKind.SERVER_DOWN, 69);
@@ -91,7 +91,7 @@ class IncidentRulesTest {
     }
 
     @Test
-    void eachFailoverIsAnIncidentOfItsOwn() {
+    void opensNewIncidentForEachFailover() {
         Notice first = happens(EventKind.FAILOVER_STARTED, 0);
         happens(EventKind.FAILOVER_PROMOTE, 3);
         Notice second = happens(EventKind.FAILOVER_STARTED, 10);
@@ -101,14 +101,14 @@ class IncidentRulesTest {
     }
 
     @Test
-    void whatEndsNothingJustHappened() {
+    void treatsResolutionWithoutIncidentAsOneOffEvent() {
         assertThat(happens(EventKind.FAILOVER_PROMOTE, 0).turn()).isEqualTo(Turn.PASSES);
         assertThat(happens(EventKind.FAILOVER_ACKNOWLEDGED, 0).incident()).isEmpty();
         assertThat(known).isEmpty();
     }
 
     @Test
-    void anEventThatIsReadAgainMeansTheSameAndChangesNothing() {
+    void rereadingEventIsIdempotent() {
         ClusterEvent down = Events.of(EventKind.SERVER_DOWN, "orders", "");
         ClusterEvent up = Events.of(EventKind.SERVER_UP, "orders", "");
         Notice first = happens(down, 1, 0);
@@ -121,7 +121,7 @@ class IncidentRulesTest {
     }
 
     @Test
-    void onlyWhatIsNotUrgentWaits() {
+    void delaysOnlyNonUrgentIncidents() {
         assertThat(rules.delay(happens(EventKind.FAILOVER_STARTED, 0))).isZero();
         assertThat(rules.delay(happens(EventKind.FAILOVER_PROMOTE, 0))).isZero();
         known = Optional.empty();

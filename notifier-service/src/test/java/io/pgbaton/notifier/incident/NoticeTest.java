@@ -29,7 +29,7 @@ class NoticeTest {
         "STANDBY_FOLLOW, PASSES, orders/standby_follow/2",
         "DELIVERY_EXHAUSTED, PASSES, orders/delivery_exhausted/2",
     })
-    void anEventSaysWhichIncidentItIsAboutAndWhatItDoesToIt(EventKind kind, Turn turn, String key) {
+    void mapsEventToIncidentKeyAndTransition(EventKind kind, Turn turn, String key) {
         Notice notice = Notice.of(Events.of(kind, "orders", ""));
 
         assertThat(notice.turn()).isEqualTo(turn);
@@ -37,16 +37,16 @@ class NoticeTest {
     }
 
     @Test
-    void aStandbyIsKnownByTheNameThatItsUpstreamTells() {
+    void identifiesStandbyByNameInEventDetails() {
         Notice gone = Notice.of(Events.of(EventKind.CHILD_NODE_DISCONNECT, "orders", "standby n3 detached"));
-        Notice back = Notice.of(Events.of(EventKind.CHILD_NODE_RECONNECT, "orders", "standby n3 attached again"));
+        Notice back = Notice.of(Events.of(EventKind.CHILD_NODE_RECONNECT, "orders", "Standby n3 attached again"));
 
         assertThat(gone.key().text()).isEqualTo("orders/standby_detached/n3");
         assertThat(back.key()).isEqualTo(gone.key());
     }
 
     @Test
-    void eachThingThatIsWrongWithAServerIsOneIncident() {
+    void keysDegradedServerByReasonAndSlot() {
         ClusterEvent event = Events.of(EventKind.SERVER_DEGRADED, "orders", "");
         ClusterEvent slot = new ClusterEvent(
                 event.id(),
@@ -59,13 +59,13 @@ class NoticeTest {
     }
 
     @Test
-    void noEventHasAKeyThatIsTooLongForItsReceivers() {
+    void limitsKeyLength() {
         assertThat(Events.all())
                 .allSatisfy(event -> assertThat(Notice.of(event).key().text()).hasSizeLessThanOrEqualTo(250));
     }
 
     @Test
-    void aRejoinThatFailsEndsNothing() {
+    void failedRejoinDoesNotResolveIncident() {
         assertThat(Notice.of(rejoin(true)).turn()).isEqualTo(Turn.RESOLVES);
         assertThat(Notice.of(rejoin(false)).turn()).isEqualTo(Turn.PASSES);
     }
@@ -76,6 +76,6 @@ class NoticeTest {
                 Instant.EPOCH,
                 new ClusterId("orders"),
                 new ClusterEvent.Subject(EventKind.NODE_REJOIN.wireName(), new NodeId(2), Term.NONE, null),
-                new ClusterEvent.Outcome(successful, Severity.NOTICE, "n2 was to rejoin", Map.of()));
+                new ClusterEvent.Outcome(successful, Severity.NOTICE, "rejoin of n2", Map.of()));
     }
 }

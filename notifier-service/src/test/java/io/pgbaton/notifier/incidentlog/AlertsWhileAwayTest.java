@@ -21,7 +21,7 @@ class AlertsWhileAwayTest {
     private final Target pager = new Target("pagerduty", incident);
 
     @Test
-    void anAlertThatWasOpenedWithoutTheDatabaseIsKnownToTheNextNotifier(PostgresServer postgres) {
+    void savesAlertOpenedDuringDatabaseOutage(PostgresServer postgres) {
         Database database = new Database(MigratedDatabase.on(postgres));
         BufferedDeliveryLog log =
                 new BufferedDeliveryLog(new DeliveryLog(database, incident), new DisabledEndpoints(database), () -> {});

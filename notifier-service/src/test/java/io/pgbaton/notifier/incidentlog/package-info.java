@@ -1,4 +1,4 @@
-/// Tests of what is remembered of incidents.
+/// Tests for incident and grouped-alert storage.
 @NullMarked
 package io.pgbaton.notifier.incidentlog;
 

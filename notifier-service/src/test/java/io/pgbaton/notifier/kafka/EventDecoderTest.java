@@ -38,7 +38,7 @@ class EventDecoderTest {
     }
 
     @Test
-    void anEventIsNoYoungerThanItsRecord() {
+    void capsEventTimeAtRecordTimestamp() {
         Instant logged = EVENT.at().minus(Duration.ofDays(3));
 
         assertThat(read(json(), EVENT.at())).isEqualTo(new JsonCodec.Known<>(EVENT));
@@ -46,10 +46,10 @@ class EventDecoderTest {
         assertThat(EVENT.datedBy(logged).at()).isEqualTo(logged);
     }
 
-    /// It goes into a header of the mail.
+    /// The ID is written to an email header.
     @Test
-    void anIdWithALineBreakIsNone() {
-        assertThat(read(json().replace(EVENT.id(), "x\\r\\nBcc: somebody@example.com"), EVENT.at()))
+    void rejectsIdWithLineBreak() {
+        assertThat(read(json().replace(EVENT.id(), "x\\r\\nBcc: other@example.com"), EVENT.at()))
                 .isInstanceOf(JsonCodec.Malformed.class);
     }
 }

@@ -1,4 +1,4 @@
-/// What is read from the bus.
+/// Tests for decoding Kafka records.
 @NullMarked
 package io.pgbaton.notifier.kafka;
 

@@ -28,7 +28,7 @@ class PreviewsTest {
             Events.AT);
 
     @Test
-    void aTextThatBeginsWithANumberIsShownWhole() {
+    void keepsTextThatStartsWithNumber() {
         Mailbox mailbox =
                 new Mailbox("dba@example.com", Optional.empty(), Optional.of(new Template("1 call: ${event}")));
 

@@ -1,4 +1,4 @@
-/// Tests of what people ask of the notifier.
+/// Tests for the notifier as a whole, and shared fixtures.
 @NullMarked
 package io.pgbaton.notifier.operate;
 

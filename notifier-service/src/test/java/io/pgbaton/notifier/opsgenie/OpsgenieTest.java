@@ -15,7 +15,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/// Against what Opsgenie's documentation says of its Alert API.
+/// Tests against Opsgenie's documented Alert API.
 class OpsgenieTest {
 
     private static final String KEY = "eb243592-faa2-4ba2-a551q-1afdf565c889";
@@ -64,7 +64,7 @@ class OpsgenieTest {
     }
 
     @Test
-    void everyEventIsTaken() {
+    void deliversEveryEventType() {
         assertThat(Events.all())
                 .allSatisfy(event -> assertThat(ContractServer.tell(endpoint, event))
                         .as(event.subject().kind())
@@ -72,8 +72,8 @@ class OpsgenieTest {
     }
 
     @Test
-    void aNodeThatIsDownIsOneAlertThatCloses() throws Exception {
-        ContractServer.tell(endpoint, Events.of(EventKind.SERVER_DOWN, "orders", "the server is crashed"));
+    void opensAndClosesAlertUnderSameAlias() throws Exception {
+        ContractServer.tell(endpoint, Events.of(EventKind.SERVER_DOWN, "orders", "the server crashed"));
         Request down = server.last();
         ContractServer.tell(endpoint, Events.of(EventKind.SERVER_UP, "orders", "the server runs as STANDBY"));
 

@@ -19,7 +19,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/// Against what PagerDuty's documentation says of Events API v2 and of change events.
+/// Tests against PagerDuty's documented Events API v2 and change events.
 class PagerDutyTest {
 
     private static final String ROUTING_KEY = "0123456789abcdef0123456789ABCDEF";
@@ -89,9 +89,9 @@ class PagerDutyTest {
     }
 
     @Test
-    void aFailoverOpensAndResolvesOneAlert() throws Exception {
+    void triggersAcknowledgesAndResolvesOneAlert() throws Exception {
         JsonNode lost = told(Events.of(EventKind.FAILOVER_STARTED, "orders", "primary n1 is lost"));
-        JsonNode taken = told(Events.of(EventKind.FAILOVER_ACKNOWLEDGED, "orders", "alice took note"));
+        JsonNode taken = told(Events.of(EventKind.FAILOVER_ACKNOWLEDGED, "orders", "acknowledged by alice"));
         JsonNode over = told(Events.failover("orders"));
 
         assertThat(lost.path("event_action").asText()).isEqualTo("trigger");
@@ -103,7 +103,7 @@ class PagerDutyTest {
         assertThat(over.path("dedup_key")).isEqualTo(lost.path("dedup_key"));
     }
 
-    /// As PagerDuty's documentation shows one.
+    /// Returns a webhook body based on the example in PagerDuty's documentation.
     private static String webhook(String type, Instant at) {
         return """
                 {"event":{"id":"5ac64822-4adc-4fda-ade0-410becf0de4f","event_type":"%s","resource_type":"incident",
@@ -119,19 +119,19 @@ class PagerDutyTest {
     }
 
     @Test
-    void whoAcknowledgesThereTakesItOnHere() {
+    void acceptsSignedAcknowledgement() {
         Instant before = ContractServer.NOW.minusSeconds(5);
         String body = webhook("incident.acknowledged", before);
 
-        // two, while PagerDuty's key is changed
+        // PagerDuty sends two signatures during key rotation.
         assertThat(heard(body, "v1=00ff,v1=" + Signed.by(WEBHOOK_KEY, body)))
-                .isEqualTo(new Answering.TakenOn("orders/primary_lost", "Earline Greenholt by PagerDuty", before));
+                .isEqualTo(new Answering.TakenOn("orders/primary_lost", "Earline Greenholt via PagerDuty", before));
         String other = webhook("incident.triggered", before);
         assertThat(heard(other, "v1=" + Signed.by(WEBHOOK_KEY, other))).isEqualTo(new Answering.Nothing());
     }
 
     @Test
-    void whatPagerDutyHasNotSignedJustNowIsAStrangers() {
+    void rejectsInvalidOrExpiredSignature() {
         String body = webhook("incident.acknowledged", ContractServer.NOW);
         String signature = Signed.by(WEBHOOK_KEY, body);
         String kept = webhook("incident.acknowledged", ContractServer.NOW.minusSeconds(100_000));
@@ -147,14 +147,14 @@ class PagerDutyTest {
     }
 
     @Test
-    void whatWorriesNobodyIsAChange() throws Exception {
+    void sendsInformationalEventAsChangeEvent() throws Exception {
         told(Events.of(EventKind.STANDBY_FOLLOW, "orders", "n3 streams from n2"));
 
         assertThat(server.last().path()).isEqualTo("/v2/change/enqueue");
     }
 
     @Test
-    void aWrongKeyIsRefusedForGood() throws Exception {
+    void invalidRoutingKeyIsPermanentFailure() throws Exception {
         PagerDuty wrong = new PagerDuty("on-call", server.address(""), Secret.of("short"), List.of());
 
         assertThat(ContractServer.tell(wrong, Events.failover("orders")))

@@ -29,19 +29,19 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/// Alertmanager knows an alert by its labels, and ends only what it is told the end of.
+/// Alertmanager identifies an alert by its labels, so the resolution must carry the same labels.
 class AlertsOfIncidentsTest extends OneClusterCase {
 
     @Test
-    void anAlertEndsUnderTheLabelsThatItsClusterHadWhenItBegan() {
+    void resolvesAlertWithLabelsFromWhenItOpened() {
         cluster.routing = new Routing(
                 List.of(), new ClusterLabels(List.of(new ClusterLabels.Labelled(Glob.ANY, Map.of("tier", "1")))));
         cluster.subscribed("alertmanager", Severity.WARNING);
         cluster.happens(
-                cluster.event(EventKind.SERVER_DOWN, 2, "so it is", Map.of()).labelled(Map.of("team", "payments")));
+                cluster.event(EventKind.SERVER_DOWN, 2, "test details", Map.of()).labelled(Map.of("team", "payments")));
 
         cluster.routing = new Routing(cluster.routing.subscriptions());
-        cluster.happens(cluster.event(EventKind.SERVER_UP, 2, "so it is", Map.of())
+        cluster.happens(cluster.event(EventKind.SERVER_UP, 2, "test details", Map.of())
                 .labelled(Map.of("team", "shop", "new", "1")));
 
         assertThat(cluster.heard()).containsExactly("opens node_down/2", "resolves node_down/2");
@@ -94,7 +94,7 @@ class AlertsOfIncidentsTest extends OneClusterCase {
     }
 
     @Test
-    void aReminderKeepsFiringWhatFiresAndBeginsNothingThatIsHeldBack() throws Exception {
+    void resendsFiringAlertsButNotInhibitedOnes() throws Exception {
         Target replica = cluster.subscribed("alertmanager", Severity.WARNING);
         cluster.happens(EventKind.SERVER_DOWN, 3);
         cluster.happens(EventKind.FAILOVER_STARTED, 1);
@@ -104,7 +104,7 @@ class AlertsOfIncidentsTest extends OneClusterCase {
     }
 
     @Test
-    void whatOnlyAReminderMadeFireIsResolved() throws Exception {
+    void resolvesAlertThatOnlyResendFired() throws Exception {
         cluster.happens(EventKind.SERVER_DOWN, 3);
         Target replica = cluster.subscribed("alertmanager", Severity.WARNING);
         assertThat(reminded(replica)).containsExactly("node_down/3");

@@ -6,11 +6,11 @@ import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.Severity;
 import org.junit.jupiter.api.Test;
 
-/// What follows from something else is held back, and nothing else is.
+/// Tests that only the consequences of another incident are inhibited.
 class CausesTest extends OneClusterCase {
 
     @Test
-    void aServerThatIsDownExplainsWhyItIsDetachedAndNotWhyAnotherIs() {
+    void nodeDownInhibitsOnlyItsOwnDetachedAlert() {
         cluster.subscribed("pagerduty", Severity.WARNING);
 
         cluster.happens(EventKind.SERVER_DOWN, 3);
@@ -21,7 +21,7 @@ class CausesTest extends OneClusterCase {
     }
 
     @Test
-    void anUpstreamThatIsDownExplainsWhyItsStandbysAreDetached() {
+    void upstreamDownInhibitsDetachedAlertsOfItsStandbys() {
         cluster.subscribed("pagerduty", Severity.WARNING);
 
         cluster.happens(EventKind.SERVER_DOWN, 1);

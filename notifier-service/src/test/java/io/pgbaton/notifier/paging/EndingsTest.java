@@ -12,14 +12,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/// What ends without the event that usually says so.
+/// Tests incidents that are resolved without their usual resolving event.
 class EndingsTest extends OneClusterCase {
 
     @Test
-    void nothingIsWrongWithANodeThatWasTakenOut() {
+    void unregisteringNodeResolvesItsIncidents() {
         cluster.subscribed("pagerduty", Severity.WARNING);
         cluster.detaches(3);
-        cluster.happens(cluster.event(EventKind.SERVER_DEGRADED, 3, "so it is", Map.of("reason", "DISK_FULL")));
+        cluster.happens(cluster.event(EventKind.SERVER_DEGRADED, 3, "test details", Map.of("reason", "DISK_FULL")));
         cluster.happens(EventKind.STANDBY_FAILURE, 3);
         cluster.happens(EventKind.STANDBY_FAILURE, 2);
         cluster.told.clear();
@@ -38,20 +38,20 @@ class EndingsTest extends OneClusterCase {
 
     @ParameterizedTest
     @EnumSource(names = {"STANDBY_FOLLOW", "FAILOVER_FOLLOW", "NODE_REJOIN", "STANDBY_PROMOTE"})
-    void aStandbyThatMovedOnIsNotDetached(EventKind kind) {
+    void changingUpstreamResolvesDetachedIncident(EventKind kind) {
         cluster.subscribed("pagerduty", Severity.WARNING);
         cluster.detaches(2);
         cluster.detaches(3);
         cluster.told.clear();
 
-        cluster.happens(cluster.event(kind, 2, new ClusterEvent.Outcome(false, Severity.NOTICE, "in vain", Map.of())));
+        cluster.happens(cluster.event(kind, 2, new ClusterEvent.Outcome(false, Severity.NOTICE, "failed", Map.of())));
         cluster.happens(kind, 3);
 
         assertThat(cluster.heard()).containsExactly("resolves standby_detached/n3");
     }
 
     @Test
-    void aProgramGetsWhatIsOnTheBus() {
+    void webhookReceivesOnlyRealEvents() {
         cluster.subscribed("webhook", Severity.INFO);
 
         cluster.happens(EventKind.STANDBY_FAILURE, 3);

@@ -15,23 +15,23 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/// What the monitor finds opens, is taken on and ends as all else that is wrong.
+/// Tests that the monitor's findings are opened, acknowledged and resolved like other incidents.
 class FindingsAsIncidentsTest extends OneClusterCase {
 
     private void finds(String finding, Severity severity, String thing) {
         cluster.happens(cluster.event(
                 EventKind.FINDING_OPENED,
                 2,
-                new ClusterEvent.Outcome(true, severity, "so it is", Map.of("finding", finding, "thing", thing))));
+                new ClusterEvent.Outcome(true, severity, "test details", Map.of("finding", finding, "thing", thing))));
     }
 
     private void isOver(String finding, String thing) {
         cluster.happens(
-                cluster.event(EventKind.FINDING_RESOLVED, 2, "no longer", Map.of("finding", finding, "thing", thing)));
+                cluster.event(EventKind.FINDING_RESOLVED, 2, "resolved", Map.of("finding", finding, "thing", thing)));
     }
 
     @Test
-    void eachIsAnAlertOfItsOwnThatClosesWithTheSeverityThatItOpenedWith() {
+    void eachFindingIsSeparateAlertWithItsOpeningSeverity() {
         cluster.subscribed("pagerduty", Severity.ERROR);
 
         finds("disk_filling", Severity.ERROR, "wal");
@@ -49,7 +49,7 @@ class FindingsAsIncidentsTest extends OneClusterCase {
     }
 
     @Test
-    void oneIsEscalatedUnlessSomebodyTakesItOn() {
+    void escalatesUnacknowledgedFinding() {
         Target pager = cluster.subscribed("pagerduty", Severity.CRITICAL);
         cluster.routing = new Routing(List.of(new Subscription(
                 cluster.name,
@@ -61,7 +61,7 @@ class FindingsAsIncidentsTest extends OneClusterCase {
         finds("commits_unconfirmed", Severity.CRITICAL, "");
 
         Map<String, String> first = cluster.told.getFirst().notice().key().facts();
-        cluster.happens(cluster.event(EventKind.INCIDENT_ACKNOWLEDGED, 2, "alice takes it on", first));
+        cluster.happens(cluster.event(EventKind.INCIDENT_ACKNOWLEDGED, 2, "acknowledged by alice", first));
         cluster.passes(Duration.ofMinutes(16));
 
         assertThat(cluster.heard())
@@ -73,7 +73,7 @@ class FindingsAsIncidentsTest extends OneClusterCase {
     }
 
     @Test
-    void thatThereIsNoPrimaryPagesNobodyBesideItsLossNorAfterIt() {
+    void lostPrimaryInhibitsNoPrimaryFinding() {
         cluster.subscribed("pagerduty", Severity.WARNING);
 
         cluster.happens(EventKind.FAILOVER_STARTED, 1);
@@ -88,7 +88,7 @@ class FindingsAsIncidentsTest extends OneClusterCase {
     }
 
     @Test
-    void whoDidNotHearOfTheCauseHearsOfTheFinding() {
+    void doesNotInhibitFindingIfSourceWasNotNotified() {
         cluster.subscribed("pagerduty", Severity.CRITICAL);
 
         cluster.happens(EventKind.FAILOVER_REFUSED, 1);

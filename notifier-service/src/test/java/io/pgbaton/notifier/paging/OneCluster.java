@@ -48,8 +48,8 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/// A cluster whose events are planned, written down and told as the notifier does it, by a clock that the test
-/// moves. What is due comes from the log, which knows no more of a delivery than its row.
+/// Runs one cluster's events through planning, the delivery log and grouping, with a manual clock. Due deliveries
+/// are read back from the delivery log, so they carry only what a row stores.
 final class OneCluster {
 
     final String name = "c" + UUID.randomUUID().toString().substring(0, 8);
@@ -61,7 +61,7 @@ final class OneCluster {
     final SilenceBook silences;
     Routing routing = new Routing(List.of());
     Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
-    /// What the receivers answer.
+    /// The outcome that the receivers return.
     AttemptOutcome answer = new AttemptOutcome.Delivered("HTTP 202");
 
     private final PostgresServer postgres;
@@ -94,7 +94,7 @@ final class OneCluster {
         return answer;
     }
 
-    /// From now on a receiver of this kind, and nobody else, hears of what is so bad or worse.
+    /// Replaces the routing with one receiver of this type and the given minimum severity.
     Target subscribed(String kind, Severity from) {
         Target target = new Target(kind, name);
         Match match = new Match(List.of(Glob.ANY), List.of(new Glob(name)), from, Match.Labels.ANY);
@@ -118,7 +118,7 @@ final class OneCluster {
     }
 
     void happens(EventKind kind, int node) {
-        happens(event(kind, node, "so it is", Map.of()));
+        happens(event(kind, node, "test details", Map.of()));
     }
 
     void happens(ClusterEvent event) {
@@ -127,7 +127,7 @@ final class OneCluster {
         tellWhatIsDue();
     }
 
-    /// From node 1.
+    /// Emits the event with which node 1 reports a detached standby.
     void detaches(int standby) {
         happens(event(
                 EventKind.CHILD_NODE_DISCONNECT,
@@ -136,7 +136,7 @@ final class OneCluster {
                 Map.of("standby_node", Integer.toString(standby))));
     }
 
-    /// What the last event makes.
+    /// Returns the deliveries planned for the last event.
     List<QueuedDelivery> readAgain() {
         return plan.of(List.of(records.getLast()), now).getFirst();
     }
@@ -172,7 +172,7 @@ final class OneCluster {
         assertThat(noted).isTrue();
     }
 
-    /// Other tests have the same database, and their notifiers would take up what waits there.
+    /// Deletes this cluster's rows, which the notifiers of other tests in the same database would otherwise claim.
     void forget() {
         postgres.query("""
                 WITH d AS (DELETE FROM notifier.deliveries WHERE target = 'NAME'),
@@ -182,7 +182,7 @@ final class OneCluster {
                 """.replace("NAME", name));
     }
 
-    /// As `opens node_down/2`.
+    /// Summarizes the sent deliveries in the form `opens node_down/2`.
     List<String> heard() {
         return told.stream()
                 .map(Delivery::notice)

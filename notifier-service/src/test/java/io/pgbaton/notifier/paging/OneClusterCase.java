@@ -5,7 +5,7 @@ import io.pgbaton.fleet.postgres.PostgresServer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 
-/// Gives each test a [OneCluster] of its own, and clears the database of it afterwards.
+/// Gives each test a new [OneCluster] and deletes its rows afterwards.
 @RealPostgres
 abstract class OneClusterCase {
 

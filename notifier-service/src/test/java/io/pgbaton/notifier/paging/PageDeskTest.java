@@ -54,7 +54,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/// One receiver while many clusters lose their primaries, by a clock that the test moves.
+/// Tests grouping for one receiver while many clusters lose their primaries, with a manual clock.
 @RealPostgres
 class PageDeskTest {
 
@@ -119,7 +119,7 @@ class PageDeskTest {
     }
 
     private Notice happens(EventKind kind, String cluster) {
-        ClusterEvent event = Events.of(kind, fleet + "-" + cluster, "so it is");
+        ClusterEvent event = Events.of(kind, fleet + "-" + cluster, "test details");
         EventPosition position = new EventPosition(0, offset.incrementAndGet());
         return incidents
                 .read(List.of(new ReceivedRecord(position, Optional.of(event))), ClusterLabels.NONE, now.get())
@@ -139,7 +139,7 @@ class PageDeskTest {
                 .isTrue();
     }
 
-    /// The first of a storm is told alone; who comes next waits a moment.
+    /// The first alert is sent individually, and the next one waits for grouping.
     private void stormBegins(Delivery first, Delivery next) throws InterruptedException {
         tell(first);
         assertThat(desk.deliver(next)).isInstanceOf(AttemptOutcome.Postponed.class);
@@ -161,7 +161,7 @@ class PageDeskTest {
     }
 
     @Test
-    void anAlertThatWasOpenedAloneHearsWhatFollowsAlsoInAStorm() throws InterruptedException {
+    void individualAlertGetsItsUpdatesDuringGrouping() throws InterruptedException {
         Delivery first = happens(EventKind.FAILOVER_STARTED, "a", pager);
         List<Delivery> storm = new ArrayList<>(lost(pager));
         stormBegins(first, storm.getFirst());
@@ -176,7 +176,7 @@ class PageDeskTest {
     }
 
     @Test
-    void theDigestOfAPeriodKeepsItsLinesInAStorm() throws InterruptedException {
+    void periodicDigestIsNotGrouped() throws InterruptedException {
         Delivery first = happens(EventKind.FAILOVER_STARTED, "a", mail);
         List<Delivery> storm = new ArrayList<>(lost(mail));
         stormBegins(first, storm.getFirst());
@@ -189,14 +189,14 @@ class PageDeskTest {
     }
 
     @Test
-    void anIncidentThatBecomesCriticalLaterIsEscalatedFromThenOn() throws InterruptedException {
+    void escalationDelayStartsWhenIncidentBecomesCritical() throws InterruptedException {
         Delivery escalates = routing.deliveries(happens(EventKind.PRIMARY_AGENT_UNREACHABLE, "a")).stream()
                 .filter(delivery -> delivery.notice().turn() == Turn.ESCALATES)
                 .findFirst()
                 .orElseThrow();
         now.updateAndGet(before -> before.plus(AFTER));
 
-        assertThat(desk.deliver(escalates)).as("nobody was told").isInstanceOf(AttemptOutcome.Postponed.class);
+        assertThat(desk.deliver(escalates)).as("no receiver was notified yet").isInstanceOf(AttemptOutcome.Postponed.class);
 
         tell(Delivery.of(happens(EventKind.FAILOVER_STARTED, "a"), CRITICAL, mail));
         assertThat(desk.deliver(escalates)).isInstanceOf(AttemptOutcome.Postponed.class);

@@ -51,10 +51,10 @@ class RemindersTest {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
 
     private final String cluster = "a" + UUID.randomUUID().toString().substring(0, 8);
-    /// How many alerts of the cluster each replica was told of.
+    /// The number of this cluster's alerts that each replica received.
     private final List<Long> reminded = new CopyOnWriteArrayList<>();
 
-    /// While it is told something, the cluster gets its new primary.
+    /// A replica that resolves the incident while it is being notified.
     private record Replica(Target target, RemindersTest test, IncidentBook incidents) implements Forgetful {
 
         @Override
@@ -84,13 +84,13 @@ class RemindersTest {
     private void happens(IncidentBook incidents, EventKind kind, long offset) {
         incidents.read(
                 List.of(new ReceivedRecord(
-                        new EventPosition(0, offset), Optional.of(Events.of(kind, cluster, "so it is")))),
+                        new EventPosition(0, offset), Optional.of(Events.of(kind, cluster, "test details")))),
                 ClusterLabels.NONE,
                 Instant.now());
     }
 
     @Test
-    void whatEndsWhileOneReplicaIsToldDoesNotFireAgainAtTheNext(PostgresServer postgres) {
+    void doesNotResendIncidentResolvedDuringEarlierResend(PostgresServer postgres) {
         Database database = new Database(MigratedDatabase.on(postgres));
         BufferedDeliveryLog log =
                 new BufferedDeliveryLog(new DeliveryLog(database, cluster), new DisabledEndpoints(database), () -> {});

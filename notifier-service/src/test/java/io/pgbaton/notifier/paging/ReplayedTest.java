@@ -10,7 +10,7 @@ import io.pgbaton.notifier.deliverylog.ReplayFilter;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
 
-/// What is told once more leaves no alert that nothing closes, and closes none that is due.
+/// Tests that a replay neither opens an alert that is never resolved nor resolves an active one.
 class ReplayedTest extends OneClusterCase {
 
     private void isLost(EventKind kind) {
@@ -27,7 +27,7 @@ class ReplayedTest extends OneClusterCase {
     }
 
     @Test
-    void whatIsStillWrongOpensAnAlertThatItsEndCloses() throws LogUnavailable {
+    void replaysOpenIncidentAndResolvesItLater() throws LogUnavailable {
         cluster.subscribed("pagerduty", Severity.WARNING);
         isLost(EventKind.SERVER_DOWN);
 
@@ -38,7 +38,7 @@ class ReplayedTest extends OneClusterCase {
     }
 
     @Test
-    void whatIsOverOpensNone() throws LogUnavailable {
+    void doesNotReplayAlertOfResolvedIncident() throws LogUnavailable {
         cluster.subscribed("pagerduty", Severity.WARNING);
         isLost(EventKind.FAILOVER_STARTED);
         cluster.happens(EventKind.FAILOVER_PROMOTE, 2);
@@ -48,7 +48,7 @@ class ReplayedTest extends OneClusterCase {
     }
 
     @Test
-    void anEndClosesItsAlertUnlessTheSameIsWrongAgain() throws LogUnavailable {
+    void replaysResolutionUnlessProblemRecurred() throws LogUnavailable {
         cluster.subscribed("pagerduty", Severity.WARNING);
         cluster.happens(EventKind.SERVER_DOWN, 2);
         isLost(EventKind.SERVER_UP);
@@ -62,7 +62,7 @@ class ReplayedTest extends OneClusterCase {
     }
 
     @Test
-    void aMailIsSentAgainWhateverHasBecomeOfIt() throws LogUnavailable {
+    void replaysEmailRegardlessOfIncidentState() throws LogUnavailable {
         cluster.subscribed("mail", Severity.WARNING);
         isLost(EventKind.SERVER_DOWN);
         cluster.happens(EventKind.SERVER_UP, 2);

@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/// A silence is about what happens while it lasts, and not about when that is told.
+/// Tests that a silence applies to when an event occurs, not to when its digest is sent.
 class SilencedDigestTest extends OneClusterCase {
 
     private Digests digests() {
@@ -44,7 +44,7 @@ class SilencedDigestTest extends OneClusterCase {
         return new Digests(cluster.database, cluster.log, () -> subscriptions);
     }
 
-    /// For ten minutes, long after all that other tests do.
+    /// Creates a ten-minute silence far in the future, so that it does not affect other tests.
     private void silence(String clusters) throws LogUnavailable {
         cluster.passes(Duration.ofDays(400));
         Silence silence = new Silence(
@@ -71,7 +71,7 @@ class SilencedDigestTest extends OneClusterCase {
     }
 
     @Test
-    void whatIsSilencedHasALineOnlyWhenItBeganBeforeOrLastsBeyond() throws LogUnavailable {
+    void listsSilencedIncidentOnlyIfItPredatesOrOutlastsSilence() throws LogUnavailable {
         Digests digests = digests();
         happens(EventKind.SERVER_DOWN, 1, "n1 is down");
         silence(cluster.name);
@@ -87,7 +87,7 @@ class SilencedDigestTest extends OneClusterCase {
     }
 
     @Test
-    void aSilenceOfEverythingAtTheEndOfThePeriodTakesNothingThatCameBefore() throws LogUnavailable {
+    void laterSilenceDoesNotSuppressEarlierEvents() throws LogUnavailable {
         Digests digests = digests();
         happens(EventKind.STANDBY_CLONE, 2, "n2 was copied");
         silence("*");

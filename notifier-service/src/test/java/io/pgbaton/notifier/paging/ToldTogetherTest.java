@@ -16,22 +16,22 @@ class ToldTogetherTest {
 
     private static final Target MAIL = Target.mail("dba@example.com");
 
-    /// As the log has it when it is replayed: without an incident.
+    /// Returns a delivery as it is replayed from the delivery log, without an incident ID.
     private static Delivery again(EventKind kind, Turn turn) {
-        return Delivery.of(Notice.of(Events.of(kind, "orders", "so it is")).as(turn, ""), "all", MAIL);
+        return Delivery.of(Notice.of(Events.of(kind, "orders", "test details")).as(turn, ""), "all", MAIL);
     }
 
     @Test
-    void whatIsToldOnceMoreKeepsNothingElseFromBeingTold() {
+    void replayedResolutionDoesNotSuppressOtherEvents() {
         ToldTogether together = new ToldTogether();
         together.add(List.of(again(EventKind.FAILOVER_PROMOTE, Turn.RESOLVES)));
 
-        assertThat(together.isOver(Notice.of(Events.of(EventKind.DELIVERY_EXHAUSTED, "orders", "nobody was told"))))
+        assertThat(together.isOver(Notice.of(Events.of(EventKind.DELIVERY_EXHAUSTED, "orders", "delivery failed"))))
                 .isFalse();
     }
 
     @Test
-    void whatIsToldOnceMoreOpensNoAlertThatNothingCloses() {
+    void replayedAlertDoesNotOpenGroupedAlert() {
         List<Delivery> opens = List.of(again(EventKind.FAILOVER_STARTED, Turn.OPENS));
 
         assertThat(ToldTogether.standing(opens)).isEmpty();

@@ -1,4 +1,4 @@
-/// Tests of how people are told of many things at once.
+/// Tests for grouping, inhibition, digests and replays.
 @NullMarked
 package io.pgbaton.notifier.paging;
 

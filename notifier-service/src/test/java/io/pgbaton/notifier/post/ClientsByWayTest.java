@@ -24,11 +24,11 @@ class ClientsByWayTest {
     }
 
     @Test
-    void whatAnOldCertificateNeededIsClosedAfterItsLastRequest() {
+    void closesIdleClientOnlyAfterItsLastRequest() {
         try (var old = clients.enter("old")) {
             pass(Duration.ofHours(1));
             clients.enter("new").close();
-            assertThat(closed).as("%s is still used", old.client()).isEmpty();
+            assertThat(closed).as("%s is still in use", old.client()).isEmpty();
         }
         pass(Duration.ofHours(1));
         clients.enter("newest").close();
@@ -37,7 +37,7 @@ class ClientsByWayTest {
     }
 
     @Test
-    void receiversThatTakeTurnsKeepTheirs() {
+    void keepsRecentlyUsedClients() {
         for (String way : List.of("one", "two", "one", "two")) {
             clients.enter(way).close();
             pass(Duration.ofSeconds(5));

@@ -58,14 +58,14 @@ class HttpSenderTest {
         "500, failed",
         "503, failed",
     })
-    void theStatusDecides(int status, String result) throws Exception {
+    void mapsStatusToOutcome(int status, String result) throws Exception {
         hook.behave(_ -> ReceivingHook.Answer.of(status));
 
         assertThat(post().label()).isEqualTo(result);
     }
 
     @Test
-    void nobodyWaitsForAReceiverWhoseAddressIsKnown() throws Exception {
+    void sendsAsynchronouslyOnlyWithCachedAddress() throws Exception {
         HttpAddress to = new HttpAddress(URI.create(hook.url()), HttpAddress.Reach.PRIVATE_TOO, HttpTls.USUAL);
         assertThat(http.begin(to, () -> Post.json(to, Map.of()))).isEmpty();
         assertThat(hook.received()).isEmpty();
@@ -74,14 +74,14 @@ class HttpSenderTest {
     }
 
     @Test
-    void aKnownAddressIsRefusedAllTheSame() {
+    void refusesCachedPrivateAddress() {
         HttpAddress to = new HttpAddress(URI.create(hook.url()), HttpAddress.Reach.PUBLIC_ONLY, HttpTls.USUAL);
 
         assertThat(begun(to)).isInstanceOf(AttemptOutcome.Refused.class);
         assertThat(hook.received()).isEmpty();
     }
 
-    /// After the address was looked up for another request.
+    /// Sends asynchronously after a blocking request has cached the address.
     private AttemptOutcome begun(HttpAddress to) {
         Post post = Post.json(to, Map.of());
         return await().atMost(Duration.ofMinutes(1))
@@ -97,7 +97,7 @@ class HttpSenderTest {
     }
 
     @Test
-    void aHeaderThatHttpCannotCarryIsAFailureAtOnce() throws Exception {
+    void failsImmediatelyOnIllegalHeader() throws Exception {
         HttpAddress to = new HttpAddress(URI.create(hook.url()), HttpAddress.Reach.PRIVATE_TOO, HttpTls.USUAL);
 
         assertThat(http.send(Post.json(to, Map.of()).with("x-odd", "a\r\nb")).reply())
@@ -105,7 +105,7 @@ class HttpSenderTest {
     }
 
     @Test
-    void aRedirectIsNotFollowed() throws Exception {
+    void doesNotFollowRedirects() throws Exception {
         hook.behave(_ -> new ReceivingHook.Answer(302, Map.of("Location", hook.url())));
 
         post();
@@ -114,14 +114,14 @@ class HttpSenderTest {
     }
 
     @Test
-    void aPauseThatIsAskedForIsPassedOn() throws Exception {
+    void reportsRetryAfter() throws Exception {
         hook.behave(_ -> new ReceivingHook.Answer(503, Map.of("Retry-After", "120")));
 
         assertThat(post()).isEqualTo(new AttemptOutcome.Failed("HTTP 503", Duration.ofMinutes(2)));
     }
 
     @Test
-    void aPrivateAddressIsRefusedUnlessAllowed() throws Exception {
+    void refusesPrivateAddressUnlessAllowed() throws Exception {
         AttemptOutcome outcome = post(hook.url(), HttpAddress.Reach.PUBLIC_ONLY);
 
         assertThat(outcome).isInstanceOf(AttemptOutcome.Refused.class);
@@ -130,26 +130,26 @@ class HttpSenderTest {
     }
 
     @Test
-    void aReceiverThatNeverAnswersIsGivenUpAfterTheTimeout() throws Exception {
+    void timesOutWithoutResponse() throws Exception {
         try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             String url = "http://127.0.0.1:" + silent.getLocalPort() + "/";
 
             assertThat(post(url, HttpAddress.Reach.PRIVATE_TOO))
-                    .isEqualTo(AttemptOutcome.Failed.because("no answer within 2 s"));
+                    .isEqualTo(AttemptOutcome.Failed.because("no response within 2 s"));
         }
     }
 
     @Test
-    void aReceiverThatIsNotThereIsTriedAgainAndItsPathIsNotShown() throws Exception {
+    void retriesRefusedConnectionWithoutExposingPath() throws Exception {
         hook.close();
 
         assertThat(post()).isInstanceOf(AttemptOutcome.Failed.class);
         assertThat(post().reply()).contains("refused").doesNotContain("/hook");
     }
 
-    /// All that matters is at its beginning.
+    /// Only the start of the body is read.
     @Test
-    void anAnswerWithoutEndCostsNothing() throws Exception {
+    void truncatesEndlessResponse() throws Exception {
         try (ServerSocket endless = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             Thread talker = Thread.ofVirtual().start(() -> talk(endless, "500 No", 10_000_000_000L));
 
@@ -158,13 +158,13 @@ class HttpSenderTest {
 
             assertThat(outcome.reply()).startsWith("HTTP 500: xxxx").hasSizeLessThan(250);
             assertThat(talker.join(Duration.ofSeconds(10)))
-                    .as("the connection is cut")
+                    .as("the connection is closed")
                     .isTrue();
         }
     }
 
     @Test
-    void aLongAnswerIsAnAnswer() throws Exception {
+    void acceptsLongResponse() throws Exception {
         try (ServerSocket lengthy = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             Thread talker = Thread.ofVirtual().start(() -> talk(lengthy, "200 OK", 10 << 20));
 
@@ -184,14 +184,14 @@ class HttpSenderTest {
                 out.write(much);
             }
         } catch (IOException e) {
-            // he hung up
+            // The client closed the connection.
         }
     }
 
     @Test
-    void aHostWithoutAnAddressIsTriedAgain() throws Exception {
+    void retriesUnresolvableHost() throws Exception {
         assertThat(post("http://nowhere.invalid/", HttpAddress.Reach.PUBLIC_ONLY))
-                .isEqualTo(AttemptOutcome.Failed.because("its host has no address"));
+                .isEqualTo(AttemptOutcome.Failed.because("cannot resolve the host name"));
     }
 
     @ParameterizedTest
@@ -220,7 +220,7 @@ class HttpSenderTest {
         "2606:4700::1111, false",
         "2001:4860:4860::8888, false",
     })
-    void privateAddressesAreKnown(String address, boolean isPrivate) throws UnknownHostException {
+    void detectsPrivateAddresses(String address, boolean isPrivate) throws UnknownHostException {
         assertThat(AddressGuard.isPrivate(InetAddress.getByName(address))).isEqualTo(isPrivate);
     }
 
@@ -236,7 +236,7 @@ class HttpSenderTest {
                 "soon | 0",
                 "-5 | 0",
             })
-    void aPauseIsSecondsOrADateAndNeverMoreThanADay(String value, long seconds) {
+    void parsesRetryAfterAndCapsItAtOneDay(String value, long seconds) {
         assertThat(RetryAfter.parse(value, Instant.parse("2026-11-23T04:00:00Z")))
                 .isEqualTo(Duration.ofSeconds(seconds));
     }

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 class PostInFlightTest {
 
     private final ReceivingHook hook = new ReceivingHook();
-    /// Whoever asks for the name a second time is led to where the receiver is not.
+    /// A second DNS lookup would return an address where the receiver is not listening.
     private final Vertx vertx = Vertx.vertx(new VertxOptions()
             .setEventLoopPoolSize(1)
             .setAddressResolverOptions(
@@ -34,7 +34,7 @@ class PostInFlightTest {
     }
 
     @Test
-    void itGoesToTheAddressThatWasCheckedWhereverTheNameLeadsByNow() throws Exception {
+    void connectsToValidatedAddressWithoutResolvingAgain() throws Exception {
         URI url = URI.create("http://hooks.example:" + hook.port() + "/hook");
         Post post = Post.json(new HttpAddress(url, HttpAddress.Reach.PRIVATE_TOO, HttpTls.USUAL), Map.of());
         List<InetAddress> checked = List.of(InetAddress.getLoopbackAddress());

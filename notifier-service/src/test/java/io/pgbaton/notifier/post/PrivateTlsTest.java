@@ -36,7 +36,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A receiver whose certificate nobody else trusts, and that answers only who shows one.
+/// Tests a receiver that uses a private CA and requires a client certificate.
 class PrivateTlsTest {
 
     private final HttpSender http = new HttpSender(Duration.ofMinutes(1), Clock.systemUTC());
@@ -88,19 +88,19 @@ class PrivateTlsTest {
     }
 
     @Test
-    void whoTrustsItAndShowsACertificateIsHeard() throws Exception {
+    void deliversWithTrustedCaAndClientCertificate() throws Exception {
         assertThat(post("localhost", both)).isEqualTo(new AttemptOutcome.Delivered("HTTP 204"));
     }
 
     @Test
-    void nobodyElseIs() throws Exception {
+    void failsWithoutCaClientCertificateOrMatchingHost() throws Exception {
         assertThat(post("localhost", HttpTls.USUAL)).isInstanceOf(AttemptOutcome.Failed.class);
         assertThat(post("localhost", new HttpTls(both.trusted(), "", ""))).isInstanceOf(AttemptOutcome.Failed.class);
-        assertThat(post("127.0.0.1", both)).as("of another name").isInstanceOf(AttemptOutcome.Failed.class);
+        assertThat(post("127.0.0.1", both)).as("host name mismatch").isInstanceOf(AttemptOutcome.Failed.class);
     }
 
     @Test
-    void manyPostsShareOneConnectionOfHttp2() throws Exception {
+    void reusesOneHttp2Connection() throws Exception {
         AtomicInteger connections = new AtomicInteger();
         Set<HttpVersion> versions = ConcurrentHashMap.newKeySet();
         Vertx vertx = Vertx.vertx();

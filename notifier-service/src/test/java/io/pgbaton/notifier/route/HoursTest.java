@@ -22,17 +22,17 @@ class HoursTest {
     private static final Hours NIGHT = new Hours(
             EnumSet.of(DayOfWeek.FRIDAY), LocalTime.of(22, 0), LocalTime.of(6, 0), ZoneId.of("Europe/Berlin"));
 
-    /// The 23rd of November 2026 is a Monday, and Berlin an hour ahead of UTC.
+    /// November 23, 2026 is a Monday, when Berlin is one hour ahead of UTC.
     @ParameterizedTest
     @CsvSource({
         "2026-11-23T07:00:00Z, 2026-11-23T07:00:00Z",
         "2026-11-23T06:59:00Z, 2026-11-23T07:00:00Z",
         "2026-11-23T17:00:00Z, 2026-11-24T07:00:00Z",
         "2026-11-27T20:00:00Z, 2026-11-30T07:00:00Z",
-        // summer time begins in the night before
+        // Daylight saving time starts on the day in between.
         "2026-03-28T12:00:00Z, 2026-03-30T06:00:00Z",
     })
-    void whoWorksByDayIsToldByDay(Instant now, Instant told) {
+    void postponesUntilNextWorkingHours(Instant now, Instant told) {
         assertThat(OFFICE.next(now)).isEqualTo(told);
     }
 
@@ -42,11 +42,11 @@ class HoursTest {
         "2026-11-28T04:59:00Z, 2026-11-28T04:59:00Z",
         "2026-11-28T05:00:00Z, 2026-12-04T21:00:00Z",
     })
-    void aNightBelongsToTheDayOnWhichItBegan(Instant now, Instant told) {
+    void overnightRangeBelongsToItsStartDay(Instant now, Instant told) {
         assertThat(NIGHT.next(now)).isEqualTo(told);
     }
 
-    /// Clocks go from 2 to 3 on the 29th of March, and from 3 back to 2 on the 25th of October.
+    /// Clocks move from 2:00 to 3:00 on March 29, and from 3:00 back to 2:00 on October 25.
     @ParameterizedTest
     @CsvSource({
         "2026-03-28T21:30:00Z, 2026-03-28T21:30:00Z",
@@ -55,7 +55,7 @@ class HoursTest {
         "2026-10-25T04:59:00Z, 2026-10-25T04:59:00Z",
         "2026-10-25T05:00:00Z, 2026-10-25T21:00:00Z",
     })
-    void aNightEndsByTheClockAlsoWhenItIsChanged(Instant now, Instant told) {
+    void followsLocalTimeAcrossDaylightSavingChanges(Instant now, Instant told) {
         Hours everyNight = new Hours(
                 EnumSet.allOf(DayOfWeek.class), LocalTime.of(22, 0), LocalTime.of(6, 0), ZoneId.of("Europe/Berlin"));
 
@@ -63,7 +63,7 @@ class HoursTest {
     }
 
     @Test
-    void anHourThatAClockLeavesOutIsTheNextOne() {
+    void shiftsRangeInSkippedHourForward() {
         Hours early = new Hours(
                 EnumSet.of(DayOfWeek.SUNDAY), LocalTime.of(2, 15), LocalTime.of(2, 45), ZoneId.of("Europe/Berlin"));
 
@@ -71,7 +71,7 @@ class HoursTest {
     }
 
     @Test
-    void hoursThatEndWhenTheyBeginLastADay() {
+    void equalStartAndEndMeansWholeDay() {
         Hours monday = new Hours(EnumSet.of(DayOfWeek.MONDAY), LocalTime.MIDNIGHT, LocalTime.MIDNIGHT, ZoneOffset.UTC);
 
         assertThat(monday.next(Instant.parse("2026-11-23T23:59:59Z"))).isEqualTo(Instant.parse("2026-11-23T23:59:59Z"));

@@ -58,25 +58,25 @@ class JudgementTest {
     }
 
     @Test
-    void whatLastsIsToldOnce() {
+    void notifiesOngoingIncidentOnce() {
         assertThat(judged(notice(EventKind.SERVER_DOWN, Turn.OPENS), Incident.Status.OPEN, Hearing.MISSED))
                 .isEqualTo(new Verdict.Tell());
         assertThat(why(judged(notice(EventKind.STANDBY_FAILURE, Turn.UPDATES), Incident.Status.OPEN, Hearing.HEARD)))
-                .isEqualTo("told already");
+                .isEqualTo("the receiver was already notified");
     }
 
     @Test
-    void whatIsOverBeforeItWasToldIsNotToldAndNeitherIsItsEnd() {
+    void suppressesAlertAndResolutionOfShortIncident() {
         assertThat(why(judged(notice(EventKind.SERVER_DOWN, Turn.OPENS), Incident.Status.RESOLVED, Hearing.MISSED)))
-                .isEqualTo("it was over before anybody was told");
+                .isEqualTo("the incident was resolved before the notification was due");
         assertThat(why(judged(notice(EventKind.SERVER_UP, Turn.RESOLVES), Incident.Status.RESOLVED, Hearing.MISSED)))
-                .isEqualTo("nobody was told that it began");
+                .isEqualTo("the receiver was not notified of the incident");
         assertThat(judged(notice(EventKind.SERVER_UP, Turn.RESOLVES), Incident.Status.RESOLVED, Hearing.NOT_ASKED))
                 .isEqualTo(new Verdict.Tell());
     }
 
     @Test
-    void aFailoverIsToldInAnyCase() {
+    void alwaysNotifiesFailover() {
         assertThat(judged(notice(EventKind.FAILOVER_STARTED, Turn.OPENS), Incident.Status.RESOLVED, Hearing.MISSED))
                 .isEqualTo(new Verdict.Tell());
         assertThat(judged(notice(EventKind.FAILOVER_REFUSED, Turn.UPDATES), Incident.Status.OPEN, Hearing.HEARD))
@@ -86,22 +86,22 @@ class JudgementTest {
     }
 
     @Test
-    void whatCameBackIsNotOver() {
+    void suppressesResolutionOfReopenedIncident() {
         assertThat(why(judged(notice(EventKind.SERVER_UP, Turn.RESOLVES), Incident.Status.OPEN, Hearing.HEARD)))
-                .isEqualTo("it came back");
+                .isEqualTo("the incident reopened");
     }
 
     @Test
-    void aLostPrimaryExplainsTheRest() {
+    void lostPrimaryInhibitsOtherIncidents() {
         Incident lost = incident(notice(EventKind.FAILOVER_STARTED, Turn.OPENS), "inc_2", Incident.Status.OPEN);
         Notice detached = notice(EventKind.CHILD_NODE_DISCONNECT, Turn.OPENS);
 
         assertThat(judged(detached, Incident.Status.OPEN, Hearing.MISSED, List.of(lost)))
-                .isEqualTo(new Verdict.Later(NOON.plusSeconds(30), "a consequence of orders/primary_lost"));
+                .isEqualTo(new Verdict.Later(NOON.plusSeconds(30), "inhibited by orders/primary_lost"));
     }
 
     @Test
-    void whatIsSilencedWaitsForTheEndAndThenCountsOnlyWhenItStillIs() {
+    void postponesSilencedIncidentAndDropsItOnceResolved() {
         Notice down = notice(EventKind.SERVER_DOWN, Turn.OPENS);
         Notice refused = notice(EventKind.REQUEST_REFUSED, Turn.PASSES);
 
@@ -120,12 +120,12 @@ class JudgementTest {
                         Hearing.HEARD,
                         List.of(),
                         MAINTENANCE))
-                .as("whoever was told hears the end")
+                .as("a notified receiver gets the resolution")
                 .isEqualTo(new Verdict.Tell());
     }
 
     @Test
-    void anOperatorsRequestSilencesWhatItDoesAndNotWhatComesOfIt() {
+    void requestSilencesSideEffectsButNotResults() {
         Silence work = Silence.during(new RequestId("r-1"), new ClusterId("orders"), NOON, NOON.plusSeconds(60));
 
         assertThat(work.covers(notice(EventKind.NODE_FENCED, Turn.OPENS), NOON)).isTrue();
@@ -138,7 +138,7 @@ class JudgementTest {
     }
 
     @Test
-    void anEscalationIsForWhatNobodyHasTakenOn() {
+    void escalatesOnlyUnacknowledgedOpenIncident() {
         Notice escalates = notice(EventKind.FAILOVER_STARTED, Turn.ESCALATES);
 
         assertThat(judged(escalates, Incident.Status.OPEN, Hearing.SPARED)).isEqualTo(new Verdict.Tell());
@@ -147,11 +147,11 @@ class JudgementTest {
         assertThat(judged(escalates, Incident.Status.RESOLVED, Hearing.SPARED)).isInstanceOf(Verdict.Never.class);
         assertThat(why(judged(
                         notice(EventKind.FAILOVER_PROMOTE, Turn.RESOLVES), Incident.Status.RESOLVED, Hearing.SPARED)))
-                .isEqualTo("it was not escalated");
+                .isEqualTo("the incident was not escalated");
     }
 
     @Test
-    void whatComesAndGoesIsStillEscalated() {
+    void keepsEscalationOfFlappingIncident() {
         Notice escalates = notice(EventKind.SERVER_DOWN, Turn.ESCALATES);
         Incident.Course course = new Incident.Course(
                 NOON.minusSeconds(900), NOON, 2, Outset.of(escalates.event(), Map.of()), new EventPosition(0, 1));
@@ -167,7 +167,7 @@ class JudgementTest {
     }
 
     @Test
-    void aConsequenceIsNotEscalatedWhileNobodyHearsOfIt() {
+    void postponesEscalationOfInhibitedIncident() {
         Incident lost = incident(notice(EventKind.FAILOVER_STARTED, Turn.OPENS), "inc_2", Incident.Status.OPEN);
         Notice escalates = notice(EventKind.SERVER_DOWN, Turn.ESCALATES);
 
@@ -175,16 +175,16 @@ class JudgementTest {
                 .isInstanceOf(Verdict.Later.class);
     }
 
-    /// After quiet hours, a silence or a cause that is over.
+    /// The first notification can be delayed by active hours, a silence or inhibition.
     @Test
-    void anEscalationCountsFromWhenTheFirstWereTold() {
+    void escalationDelayStartsAtFirstNotification() {
         Duration after = Duration.ofMinutes(15);
 
         assertThat(Escalation.due(NOON.minus(after), after, NOON)).isEqualTo(new Verdict.Tell());
         assertThat(Escalation.due(NOON, after, NOON))
-                .isEqualTo(new Verdict.Later(NOON.plus(after), "nobody has had the time to take it on"));
+                .isEqualTo(new Verdict.Later(NOON.plus(after), "the escalation delay has not elapsed"));
         assertThat(Escalation.due(Instant.MAX, after, NOON))
-                .as("nobody was told yet")
-                .isEqualTo(new Verdict.Later(NOON.plusSeconds(30), "nobody has had the time to take it on"));
+                .as("no receiver was notified yet")
+                .isEqualTo(new Verdict.Later(NOON.plusSeconds(30), "the escalation delay has not elapsed"));
     }
 }

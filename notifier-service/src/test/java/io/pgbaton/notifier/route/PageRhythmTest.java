@@ -26,14 +26,14 @@ class PageRhythmTest {
     }
 
     @Test
-    void oneClustersStoryIsToldAtOnce() {
+    void sendsSingleClusterImmediately() {
         assertThat(comes("orders", 0)).isEqualTo(new Alone());
         assertThat(comes("orders", 1)).isEqualTo(new Alone());
         assertThat(comes("billing", 60)).isEqualTo(new Alone());
     }
 
     @Test
-    void aStormIsOneMessageAndThenOneAMinute() {
+    void groupsBurstAndThenSendsOncePerMinute() {
         assertThat(comes("a", 0)).isEqualTo(new Alone());
         assertThat(comes("b", 0)).isEqualTo(new Wait(NOON.plusSeconds(5)));
         assertThat(comes("c", 3)).isEqualTo(new Wait(NOON.plusSeconds(5)));
@@ -46,7 +46,7 @@ class PageRhythmTest {
     }
 
     @Test
-    void whenFewAreLeftTheyAreToldOneByOneAgain() {
+    void returnsToIndividualMessagesWhenFewRemain() {
         rhythm = rhythm.toldTogether(NOON);
         assertThat(comes("a", 100)).isEqualTo(new Together());
         rhythm = rhythm.toldAlone(new ClusterId("a"), NOON.plusSeconds(100));
@@ -59,7 +59,7 @@ class PageRhythmTest {
     }
 
     @Test
-    void fewAreToldOneByOneUnlessTheyAreManyWithThoseToldOfBefore() {
+    void countsRecentlyNotifiedClustersTowardGroupSize() {
         comes("a", 0);
         comes("b", 1);
 
@@ -67,9 +67,9 @@ class PageRhythmTest {
         assertThat(rhythm.way(clusters("b", "c", "d"), NOON.plusSeconds(6))).isEqualTo(new Together());
     }
 
-    /// On a busy machine some come together late, when the others were just told of.
+    /// On a loaded machine some deliveries arrive just after the group was sent.
     @Test
-    void whoMissedTheMessageAboutManyWaitsForTheNext() {
+    void lateAlertsWaitForNextGroupInterval() {
         comes("a", 0);
         comes("b", 0);
         Instant sent = NOON.plusSeconds(6);
@@ -79,7 +79,7 @@ class PageRhythmTest {
     }
 
     @Test
-    void aMessageAboutManyThatFailedIsMadeAgainSoon() {
+    void retriesFailedGroupSoon() {
         rhythm = rhythm.failed(NOON);
 
         assertThat(comes("a", 5)).isEqualTo(new Wait(NOON.plusSeconds(6)));

@@ -40,12 +40,12 @@ class RoutingTest {
         "*a*a*a*a*a*b, aaaaaaaaaaaaaaaaaaaaaaaaaaaaaa, false",
         "a?, a, false",
     })
-    void aPatternMatchesAsInAShell(String pattern, String text, boolean matches) {
+    void matchesShellStylePatterns(String pattern, String text, boolean matches) {
         assertThat(new Glob(pattern).matches(text)).isEqualTo(matches);
     }
 
     @Test
-    void anEventGoesToEveryTargetOfEverySubscriptionThatWantsIt() {
+    void routesToEveryReceiverOfEveryMatchingSubscription() {
         Routing routing = new Routing(List.of(
                 subscription("all", Match.EVERYTHING, DBA, HOOK),
                 subscription(
@@ -64,14 +64,14 @@ class RoutingTest {
 
     @ParameterizedTest
     @CsvSource({"INFO, true", "WARNING, true", "CRITICAL, true"})
-    void aFailoverPassesEverySeverity(Severity minimum, boolean passes) {
+    void failoverMatchesEveryMinimumSeverity(Severity minimum, boolean passes) {
         assertThat(new Match(List.of(Glob.ANY), List.of(Glob.ANY), minimum, Match.Labels.ANY)
                         .accepts(Events.failover("orders")))
                 .isEqualTo(passes);
     }
 
     @Test
-    void whatIsLessSevereThanAskedForIsNotTold() {
+    void ignoresEventsBelowMinimumSeverity() {
         Match match = new Match(List.of(Glob.ANY), List.of(Glob.ANY), Severity.WARNING, Match.Labels.ANY);
 
         assertThat(match.accepts(Events.of(EventKind.AGENT_START, "orders", "")))
@@ -81,7 +81,7 @@ class RoutingTest {
     }
 
     @Test
-    void anEventOfAKindFromANewerVersionIsRoutedByItsNameAndSeverity() {
+    void routesUnknownEventTypeByNameAndSeverity() {
         Match match = new Match(List.of(new Glob("moon_*")), List.of(Glob.ANY), Severity.WARNING, Match.Labels.ANY);
 
         assertThat(match.accepts(Events.ofKind("moon_eclipsed", Severity.ERROR, "orders")))
@@ -91,7 +91,7 @@ class RoutingTest {
     }
 
     @Test
-    void theIdDependsOnEventSubscriptionAndTargetAndNothingElse() {
+    void deliveryIdDependsOnlyOnEventSubscriptionAndReceiver() {
         ClusterEvent event = Events.failover("orders");
         ClusterEvent changed = new ClusterEvent(
                 event.id(), event.at().plusSeconds(9), new ClusterId("x"), event.subject(), event.outcome());
@@ -106,7 +106,7 @@ class RoutingTest {
     }
 
     @Test
-    void theIdOfAKnownDeliveryNeverChangesBetweenVersions() {
+    void deliveryIdIsStableAcrossVersions() {
         ClusterEvent event = new ClusterEvent(
                 "4711",
                 Events.AT,
@@ -118,7 +118,7 @@ class RoutingTest {
     }
 
     @Test
-    void aReceiverIsNotToldThatItCannotBeReached() {
+    void doesNotNotifyReceiverOfItsOwnFailure() {
         ClusterEvent exhausted = new ClusterEvent(
                 "1",
                 Events.AT,
@@ -137,20 +137,20 @@ class RoutingTest {
     }
 
     @Test
-    void whoeverHearsOfAnIncidentHearsItsEndAndWhoeverDoesNotDoesNot() {
+    void routesResolutionOnlyToReceiversThatFollowIncidents() {
         Match downs = new Match(List.of(new Glob("server_down")), List.of(Glob.ANY), Severity.ERROR, Match.Labels.ANY);
         Routing routing = new Routing(List.of(subscription("all", downs, DBA, HOOK)));
         Notice up = Notice.of(Events.of(EventKind.SERVER_UP, "orders", ""));
 
         assertThat(routing.deliveries(up.as(Turn.RESOLVES, "inc_1")))
                 .extracting(Delivery::target)
-                .as("a program gets what it asked for")
+                .as("a webhook gets only matching events")
                 .containsExactly(DBA);
         assertThat(routing.deliveries(up.as(Turn.PASSES, ""))).isEmpty();
     }
 
     @Test
-    void aClusterIsFoundByItsLabels() {
+    void matchesConfiguredClusterLabels() {
         ClusterLabels known = new ClusterLabels(List.of(
                 new ClusterLabels.Labelled(new Glob("orders-*"), Map.of("team", "payments")),
                 new ClusterLabels.Labelled(new Glob("*-prod"), Map.of("tier", "gold"))));
@@ -166,7 +166,7 @@ class RoutingTest {
     }
 
     @Test
-    void anEventBringsTheLabelsOfItsCluster() {
+    void matchesLabelsCarriedByEvent() {
         Match match = new Match(
                 List.of(Glob.ANY),
                 List.of(Glob.ANY),
@@ -180,12 +180,12 @@ class RoutingTest {
         assertThat(match.accepts(Events.failover("orders").labelled(payments))).isTrue();
         assertThat(match.accepts(Events.failover("orders"))).isFalse();
         assertThat(match.accepts(Events.failover("lent").labelled(payments)))
-                .as("what the subscriptions say counts before")
+                .as("configured labels take precedence")
                 .isFalse();
     }
 
     @Test
-    void whenNobodyTakesItOnAnotherIsTold() {
+    void plansDelayedEscalation() {
         Target boss = new Target("pagerduty", "boss");
         Routing routing = new Routing(List.of(new Subscription(
                 "dba",
@@ -205,7 +205,7 @@ class RoutingTest {
     }
 
     @Test
-    void whoeverStandsInIsToldOfWhatFailsAndOfNothingElse() {
+    void routesToFallbackOnlyAfterFailure() {
         Target pager = Target.mail("boss@example.com");
         Routing routing = new Routing(List.of(new Subscription(
                 "all",
@@ -224,7 +224,7 @@ class RoutingTest {
         assertThat(instead.target()).isEqualTo(pager);
         assertThat(instead.id()).isNotEqualTo(failed.id());
         assertThat(routing.instead(instead))
-                .as("nobody stands in for who stands in")
+                .as("a fallback has no further fallback")
                 .isEmpty();
     }
 }

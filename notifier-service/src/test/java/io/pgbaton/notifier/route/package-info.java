@@ -1,4 +1,4 @@
-/// io.pgbaton.notifier.route
+/// Tests for routing, suppression and grouping rules.
 @NullMarked
 package io.pgbaton.notifier.route;
 

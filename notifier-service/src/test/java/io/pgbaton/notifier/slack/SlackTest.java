@@ -18,7 +18,7 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/// Against what Slack's documentation says of incoming webhooks and of blocks.
+/// Tests against Slack's documentation of incoming webhooks and Block Kit.
 class SlackTest {
 
     private static final String PATH = "/services/T00000000/B00000000/XXXXXXXXXXXXXXXXXXXXXXXX";
@@ -76,7 +76,7 @@ class SlackTest {
     }
 
     @Test
-    void everyEventIsTaken() {
+    void deliversEveryEventType() {
         assertThat(Events.all())
                 .allSatisfy(event -> assertThat(ContractServer.tell(endpoint, event))
                         .as(event.subject().kind())
@@ -94,19 +94,19 @@ class SlackTest {
     }
 
     @Test
-    void whoPressesTheButtonTakesItOn() throws Exception {
-        ContractServer.tell(endpoint, Events.of(EventKind.SERVER_DOWN, "orders", "the server is crashed"));
+    void buttonClickAcknowledgesIncident() throws Exception {
+        ContractServer.tell(endpoint, Events.of(EventKind.SERVER_DOWN, "orders", "the server crashed"));
         JsonNode button = server.last().json().at("/blocks/3/elements/0");
         String body = Signed.pressed(
                 button.get("action_id").asText(), button.get("value").asText());
         long now = ContractServer.NOW.getEpochSecond();
 
         assertThat(heard(body, now, signature(body, now)))
-                .isEqualTo(new Answering.TakenOn("orders/node_down/2", "alice by Slack", ContractServer.NOW));
+                .isEqualTo(new Answering.TakenOn("orders/node_down/2", "alice via Slack", ContractServer.NOW));
     }
 
     @Test
-    void aCallThatIsForgedOrWasKeptIsAStrangers() {
+    void rejectsForgedOrReplayedCallback() {
         String body = Signed.pressed("take_on", "orders/node_down/2");
         long now = ContractServer.NOW.getEpochSecond();
 
@@ -120,7 +120,7 @@ class SlackTest {
     }
 
     @Test
-    void nobodyIsCalledByWhatAnEventSays() throws Exception {
+    void escapesMentionsAndLinksInEventText() throws Exception {
         ContractServer.tell(endpoint, Events.of(EventKind.SERVER_DOWN, "orders", "<!channel> & <http://x|y>"));
 
         assertThat(server.last().json().at("/blocks/1/text/text").asText())
@@ -128,7 +128,7 @@ class SlackTest {
     }
 
     @Test
-    void anAddressThatIsNoneIsRefusedForGoodAndNotShown() throws Exception {
+    void unknownWebhookIsPermanentFailureAndUrlIsHidden() throws Exception {
         AttemptOutcome outcome = ContractServer.tell(
                 new Slack("dba", server.address("/services/gone"), List.of()), Events.failover("orders"));
 

@@ -14,7 +14,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/// Against what Microsoft's documentation says of workflows that take adaptive cards, and of these.
+/// Tests against Microsoft's documentation of Teams workflows and adaptive cards.
 class TeamsTest {
 
     private static final int LARGEST = 28 * 1024;
@@ -76,7 +76,7 @@ class TeamsTest {
     }
 
     @Test
-    void everyEventIsTaken() {
+    void deliversEveryEventType() {
         assertThat(Events.all())
                 .allSatisfy(event -> assertThat(ContractServer.tell(endpoint, event))
                         .as(event.subject().kind())
@@ -84,7 +84,7 @@ class TeamsTest {
     }
 
     @Test
-    void aFailoverIsACardWithALink() throws Exception {
+    void rendersFailoverAsCardWithLink() throws Exception {
         ContractServer.tell(endpoint, Events.failover("orders"));
 
         JsonNode card = server.last().json().at("/attachments/0/content");

@@ -19,7 +19,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/// The templates of docs/notifications.md, against what Grafana OnCall and ntfy document.
+/// Tests the templates from docs/monitoring/notifications.md against the Grafana OnCall and ntfy APIs.
 class TemplatedPostTest {
 
     private static final JsonShape ON_CALL = JsonShape.fields()
@@ -65,7 +65,7 @@ class TemplatedPostTest {
     }
 
     @Test
-    void grafanaOnCallTakesEveryEvent() throws Exception {
+    void deliversEveryEventTypeToGrafanaOnCall() throws Exception {
         Endpoint onCall = read("/integrations/v1/formatted_webhook/x/", """
                 json:
                   alert_uid: ${incident}
@@ -85,7 +85,7 @@ class TemplatedPostTest {
     }
 
     @Test
-    void ntfyTakesEveryEventAndItsTokenIsNotShown() throws Exception {
+    void deliversEveryEventTypeToNtfyWithoutExposingToken() throws Exception {
         Endpoint ntfy = read("/", """
                 headers: {Authorization: "Bearer ${env:NTFY_TOKEN}"}
                 json: {topic: postgres, title: "${title}", message: "${details}", priority: "${priority}", click: "${link}"}
@@ -98,7 +98,7 @@ class TemplatedPostTest {
     }
 
     @Test
-    void aTextHasWhatAnEventKnows() throws Exception {
+    void expandsEventDataInTextBody() throws Exception {
         ContractServer.tell(
                 read("/text", "text: \"${cluster} at ${data.lsn}${data.none}\""), Events.failover("orders"));
 
@@ -106,9 +106,9 @@ class TemplatedPostTest {
     }
 
     @Test
-    void aNameThatNothingHasIsFoundWhenItIsWritten() {
+    void rejectsUnknownPlaceholderAndMissingBody() {
         assertThatThrownBy(() -> read("/", "json: {title: \"${titel}\"}"))
-                .hasMessageContaining("to.json.title: ${titel} is nothing that can be filled in; there are title,");
-        assertThatThrownBy(() -> read("/", "headers: {A: b}")).hasMessageContaining("a post needs a body");
+                .hasMessageContaining("to.json.title: ${titel} is not a valid placeholder; valid placeholders are title,");
+        assertThatThrownBy(() -> read("/", "headers: {A: b}")).hasMessageContaining("a post receiver requires exactly one of json and text");
     }
 }

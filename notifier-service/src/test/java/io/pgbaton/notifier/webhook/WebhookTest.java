@@ -28,7 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/// Against the specifications: CloudEvents 1.0 with its HTTP binding, and Standard Webhooks 1.0.
+/// Tests against CloudEvents 1.0, its HTTP binding, and Standard Webhooks 1.0.
 class WebhookTest {
 
     private static final String NEW = "whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw";
@@ -44,7 +44,7 @@ class WebhookTest {
             .may("datacontenttype", JsonShape.word("application/json"))
             .may("partitionkey", JsonShape.text(100))
             .may("severitytext", JsonShape.text(20))
-            .may("data", (at, value) -> value.has("id") ? List.of() : List.of(at + " is no event"));
+            .may("data", (at, value) -> value.has("id") ? List.of() : List.of(at + " is not an event"));
 
     private final ContractServer server = new ContractServer(WebhookTest::answer);
 
@@ -97,7 +97,7 @@ class WebhookTest {
                 0);
     }
 
-    /// As the specification tells a receiver to do it.
+    /// Verifies the signature as the specification describes.
     private static boolean isSignedWith(Request request, String secret) {
         try {
             byte[] key = Base64.getDecoder().decode(secret.substring("whsec_".length()));
@@ -117,7 +117,7 @@ class WebhookTest {
 
     @ParameterizedTest
     @EnumSource
-    void everyEventIsTakenInEveryForm(Payload payload) {
+    void deliversEveryEventTypeInEveryFormat(Payload payload) {
         Webhook webhook = webhook(payload, NEW);
 
         assertThat(Events.all())
@@ -128,7 +128,7 @@ class WebhookTest {
     }
 
     @Test
-    void theBodyIsACloudEventWithTheDeliverysIdInTheHeader() throws Exception {
+    void sendsStructuredCloudEvent() throws Exception {
         ClusterEvent event = Events.failover("orders");
         ContractServer.tell(webhook(Payload.STRUCTURED, NEW), event);
 
@@ -139,7 +139,7 @@ class WebhookTest {
     }
 
     @Test
-    void inBinaryModeTheEnvelopeIsInTheHeaders() throws Exception {
+    void putsEnvelopeInHeadersInBinaryMode() throws Exception {
         ClusterEvent event = Events.failover("orders");
         ContractServer.tell(webhook(Payload.BINARY, NEW), event);
 
@@ -150,7 +150,7 @@ class WebhookTest {
     }
 
     @Test
-    void whoKnowsTheOldSecretAndWhoKnowsTheNewOneCanBothCheckIt() throws Exception {
+    void signsWithOldAndNewSecretDuringRotation() throws Exception {
         ContractServer.tell(webhook(Payload.STRUCTURED, NEW, OLD), Events.failover("orders"));
 
         assertThat(isSignedWith(server.last(), NEW)).isTrue();
@@ -160,7 +160,7 @@ class WebhookTest {
     }
 
     @Test
-    void whoHasThePublicKeyCanCheckItAndNotSign() throws Exception {
+    void ed25519SignatureVerifiesWithPublicKey() throws Exception {
         KeyPair pair = KeyPairGenerator.getInstance("Ed25519").generateKeyPair();
         byte[] seed = ((EdECPrivateKey) pair.getPrivate()).getBytes().orElseThrow();
         String key = "whsk_" + Base64.getEncoder().encodeToString(seed);
@@ -176,9 +176,9 @@ class WebhookTest {
                 .isTrue();
     }
 
-    /// The sample that Standard Webhooks' own libraries are tested with.
+    /// Uses the test vector of the Standard Webhooks reference libraries.
     @Test
-    void theSpecificationsSampleIsSignedAsItSays() {
+    void matchesReferenceSignature() {
         assertThat(SigningKey.signature(
                         List.of(SigningKey.parse(NEW).orElseThrow()),
                         "msg_p5jXN8AQM9LWM0D4loKWxJek",
@@ -189,7 +189,7 @@ class WebhookTest {
 
     @ParameterizedTest
     @CsvSource({"whsec_YWJj", "whsk_YWJj", "MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw", "whsec_***", "whsec_", "''"})
-    void whatIsNoKeyIsNone(String text) {
+    void rejectsMalformedKeys(String text) {
         assertThat(SigningKey.parse(text)).isEmpty();
     }
 }

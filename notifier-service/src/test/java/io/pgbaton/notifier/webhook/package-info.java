@@ -1,4 +1,4 @@
-/// The channel for programs: an event as a signed CloudEvent, posted over HTTP.
+/// Tests for the chat, paging, webhook and command receivers.
 @NullMarked
 package io.pgbaton.notifier.webhook;
 
