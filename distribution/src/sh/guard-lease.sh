@@ -1,4 +1,4 @@
-# The lease file and the agreed fence (rules L3, L5, L6 of docs/protocol.md).
+# The lease file and the agreed fence (rules L3, L5, L6 of docs/internals/protocol.md).
 
 # A deadline further ahead than any lease can be (5 min) was written under another clock: a container's /proc/uptime
 # begins anew with the container, while the boot id is its host's.

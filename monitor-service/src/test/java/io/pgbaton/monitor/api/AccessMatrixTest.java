@@ -179,8 +179,8 @@ class AccessMatrixTest {
         await().atMost(PATIENCE).untilAsserted(() -> {
             String body = get(admin, "/api/v1/audit?after=0&limit=500").body();
             assertThat(body)
-                    .contains("refused to operator-of-orders: POST /api/v1/history/cleanup")
-                    .contains("admin-of-all may: POST /api/v1/history/cleanup");
+                    .contains("Access denied to operator-of-orders: POST /api/v1/history/cleanup")
+                    .contains("Access granted to admin-of-all: POST /api/v1/history/cleanup");
             assertThat(JsonCodec.read(body.getBytes(StandardCharsets.UTF_8), AuditEntry[].class))
                     .isInstanceOfSatisfying(JsonCodec.Known.class, known -> {
                         AuditEntry last = AuditEntry.NONE;
@@ -212,7 +212,7 @@ class AccessMatrixTest {
         await().atMost(PATIENCE)
                 .untilAsserted(() -> assertThat(get(admin, "/api/v1/audit?after=0&limit=500", "Authorization", login)
                                 .body())
-                        .contains("root may: POST /api/v1/session/link")
+                        .contains("Access granted to root: POST /api/v1/session/link")
                         .doesNotContain("silences"));
     }
 
@@ -334,7 +334,7 @@ class AccessMatrixTest {
             soon(page.locator("[data-testid=login]"));
             page.navigate(link);
             PlaywrightAssertions.assertThat(page.locator("[data-testid=problem]"))
-                    .containsText("this link was used, or is too old");
+                    .containsText("This login link has already been used or has expired");
             page.locator("#token").fill("no token");
             page.locator("[data-testid=login] button").click();
             soon(page.locator("[data-testid=problem]"));

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 @QuarkusTestResource(value = OpenToOthersTest.Insecure.class, restrictToAnnotatedClass = true)
 class OpenToOthersTest {
 
-    private static final String LINE = "this service listens on 0.0.0.0 without TLS and login";
+    private static final String LINE = "This service listens on 0.0.0.0 without TLS and authentication";
 
     @TestHTTPResource("/")
     @SuppressWarnings("NullAway.Init")

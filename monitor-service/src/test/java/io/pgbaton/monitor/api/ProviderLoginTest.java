@@ -84,7 +84,7 @@ class ProviderLoginTest {
         assertThat(get("/api/v1/clusters/billing", alice).statusCode()).isEqualTo(404);
         assertThat(get("/api/v1/clusters", tokenOf("bob")))
                 .satisfies(answer -> assertThat(answer.statusCode()).isEqualTo(403))
-                .satisfies(answer -> assertThat(answer.body()).contains("bob has no role here"));
+                .satisfies(answer -> assertThat(answer.body()).contains("bob has no role"));
         assertThat(get("/api/v1/clusters", alice.substring(0, alice.length() - 8) + "AAAAAAAA")
                         .statusCode())
                 .isEqualTo(401);

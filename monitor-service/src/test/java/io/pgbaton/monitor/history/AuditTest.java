@@ -58,7 +58,7 @@ class AuditTest {
     }
 
     private static ClusterEvent event(String cluster, String id, EventKind kind) {
-        return Views.event(cluster, id, kind, "alice may: switchover of Örders", Instant.now());
+        return Views.event(cluster, id, kind, "Access granted to alice: switchover of Örders", Instant.now());
     }
 
     private static boolean isWhole(List<? extends AuditEntry> entries) {
