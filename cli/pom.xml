@@ -8,7 +8,7 @@
   </parent>
   <artifactId>cli</artifactId>
   <name>pgbaton cli</name>
-  <description>The command line, in repmgr's grammar</description>
+  <description>The pgbaton command line, modeled on repmgr's</description>
 
   <properties>
     <test.processes>2</test.processes>
@@ -31,7 +31,7 @@
       <groupId>io.pgbaton</groupId>
       <artifactId>kafka-client</artifactId>
     </dependency>
-    <!-- It asks Kafka, and writes no records that would be compressed. -->
+    <!-- Only the admin client is used, so the compression libraries are not needed. -->
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka-clients</artifactId>
@@ -110,13 +110,13 @@
           <archive>
             <manifest>
               <mainClass>io.pgbaton.cli.Main</mainClass>
-              <!-- What the version option prints. -->
+              <!-- Provides the version that the version option prints. -->
               <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
             </manifest>
           </archive>
         </configuration>
       </plugin>
-      <!-- In a Java of its own, as everything else is run. -->
+      <!-- Generates the man pages in a separate JVM. -->
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>

@@ -212,9 +212,9 @@ class ClusterMatrixTest {
 
         assertThat(Run.of("cluster", verb).code()).isEqualTo(ExitCode.BAD_CONFIG);
 
-        failover.refusing("/api/v1/clusters/orders/view", 404, "there is no cluster orders");
+        failover.refusing("/api/v1/clusters/orders/view", 404, "unknown cluster orders");
         Run unknown = run(verb);
-        assertThat(unknown.err()).isEqualTo("pgbaton: there is no cluster orders\n");
+        assertThat(unknown.err()).isEqualTo("pgbaton: unknown cluster orders\n");
         assertThat(unknown.code()).isEqualTo(ExitCode.BAD_CONFIG);
     }
 

@@ -91,21 +91,21 @@ class LauncherTest {
     @Test
     void rootTrainsAgentAsUnprivilegedUserWithNumericGroup() throws Exception {
         Path tools = Files.createDirectories(directory.resolve("tools"));
-        Path said = directory.resolve("said");
+        Path recorded = directory.resolve("recorded");
         executable(tools.resolve("id"), "#!/bin/sh\n[ \"$1\" = -u ] && echo 0 || echo 4242\n");
         executable(tools.resolve("chown"), "#!/bin/sh\n");
-        executable(tools.resolve("setpriv"), "#!/bin/sh\necho \"$1 $2\" >'" + said + "'\n");
+        executable(tools.resolve("setpriv"), "#!/bin/sh\necho \"$1 $2\" >'" + recorded + "'\n");
         // Keep the training running until the agent has been started.
         executable(
                 tools.resolve("sleep"),
-                "#!/bin/sh\nPATH=${PATH#*:}\nuntil [ -s '" + said + "' ]; do sleep 0.01; done\n");
+                "#!/bin/sh\nPATH=${PATH#*:}\nuntil [ -s '" + recorded + "' ]; do sleep 0.01; done\n");
         Files.delete(home.resolve("lib/cli/a.jar"));
         Files.delete(home.resolve("lib/cli/b.jar"));
         Files.delete(home.resolve("lib/failover/quarkus-run.jar"));
 
         run(Map.of("JAVA_HOME", java("25"), "PATH", tools + ":" + System.getenv("PATH")), "pgbaton-aot");
 
-        assertThat(said).hasContent("--reuid=nobody --regid=4242");
+        assertThat(recorded).hasContent("--reuid=nobody --regid=4242");
     }
 
     @Test
@@ -121,7 +121,7 @@ class LauncherTest {
                 [ -n "$PGBATON_AOT_OUTPUT" ] || exit 1
                 until [ "$(wc -l <'%s')" -ge 50 ]; do :; done
                 echo cache >"$PGBATON_AOT_OUTPUT"
-                echo 'DEBUG the start is over' >"${PGBATON_AOT_OUTPUT%%/*}/state/log"
+                echo 'DEBUG Startup complete' >"${PGBATON_AOT_OUTPUT%%/*}/state/log"
                 """.formatted(slept));
         Files.delete(home.resolve("lib/cli/a.jar"));
         Files.delete(home.resolve("lib/cli/b.jar"));

@@ -102,14 +102,14 @@ class LoginTest {
     @Test
     void reportsAuthenticationErrorsOnOneLine() {
         try (RecordedService service = new RecordedService()
-                .refusing("/api/v1/clusters", 401, "this token of alice is revoked")
-                .refusing("/api/v1/clusters", 401, "this token of alice is revoked")
+                .refusing("/api/v1/clusters", 401, "The token of alice is revoked")
+                .refusing("/api/v1/clusters", 401, "The token of alice is revoked")
                 .refusing("/api/v1/clusters", 403, "alice is viewer of orders")) {
             assertThat(run(service, Map.of()).err())
                     .startsWith("pgbaton: the monitor service requires authentication: provide a token with --token-file")
                     .hasLineCount(1);
             assertThat(run(service, Map.of("PGBATON_TOKEN", "x")).err())
-                    .isEqualTo("pgbaton: the monitor service rejected your credentials: this token of alice is revoked\n");
+                    .isEqualTo("pgbaton: the monitor service rejected your credentials: The token of alice is revoked\n");
             assertThat(run(service, Map.of("PGBATON_TOKEN", "x")))
                     .isEqualTo(new Run(ExitCode.BAD_CONFIG, "", "pgbaton: alice is viewer of orders\n"));
         }

@@ -27,7 +27,7 @@ class NotifyTest {
                             "incident", "inc_1",
                             "turn", "resolves"),
             "addressed", Map.of("subscription", "all", "kind", "webhook", "target", "hook"),
-            "state", Map.of("state", "dead", "since", "2026-11-23T12:00:00Z", "why", "no success in 9 attempts"),
+            "state", Map.of("state", "dead", "since", "2026-11-23T12:00:00Z", "why", "failed after 9 attempts"),
             "attempts",
                     List.of(Map.of(
                             "number",
@@ -67,7 +67,7 @@ class NotifyTest {
         assertThat(run.out())
                 .contains(
                         "dlv_1 | orders  | failover_promote | webhook:hook | dead  | 1        | 2026-11-23 13:00:00+01:00")
-                .contains("no success in 9 attempts");
+                .contains("failed after 9 attempts");
         assertThat(notifier.asked()).containsExactly("GET /api/v1/deliveries?limit=20&event=failover_promote");
         assertThat(run("log", "--json").out()).contains("\"incident\" : \"inc_1\"");
         run("log", "--cluster", "orders");

@@ -84,7 +84,7 @@ class OddElementTest {
         Run csv = run("service", "status", "--csv");
 
         assertThat(unknown.out()).containsPattern(" crm +\\| \\? ").contains(" orders ", " billing ");
-        assertThat(unknown.err()).contains("crm: nothing at /api/v1/clusters/crm/view");
+        assertThat(unknown.err()).contains("crm: no stub for /api/v1/clusters/crm/view");
         assertThat(odd.err()).startsWith("crm: ").contains("an invalid ClusterView");
         assertThat(odd.code()).isEqualTo(ExitCode.ISSUES_FOUND);
         assertThat(csv.out()).contains("orders,3,orders-3,", "billing,1,billing-1,");

@@ -169,7 +169,7 @@ final class RecordedService implements AutoCloseable {
     private synchronized Answer next(String path) {
         Deque<Answer> queue = answers.getOrDefault(path, new ArrayDeque<>());
         Answer first = queue.size() > 1 ? queue.poll() : queue.peek();
-        return first == null ? new Answer(404, Map.of("error", "nothing at " + path)) : first;
+        return first == null ? new Answer(404, Map.of("error", "no stub for " + path)) : first;
     }
 
     @Override

@@ -100,10 +100,10 @@ class WrongUseTest {
 
     @Test
     void printsServiceErrorForUnknownCluster() {
-        service.refusing("/api/v1/clusters/nope", 404, "there is no cluster nope: it has never reported");
+        service.refusing("/api/v1/clusters/nope", 404, "unknown cluster nope");
 
         refused(
-                "pgbaton: there is no cluster nope: it has never reported\n",
+                "pgbaton: unknown cluster nope\n",
                 "cluster",
                 "show",
                 "nope",

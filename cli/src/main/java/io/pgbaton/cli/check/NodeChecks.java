@@ -65,7 +65,7 @@ public final class NodeChecks {
         if (node.role() != Role.STANDBY) {
             return CheckResult.ok("N/A - node is " + word(node.role())).with("lag", 0, limits(thresholds.lag()));
         }
-        Optional<String> ended = issue(node.profile().name() + ": it replays nothing more");
+        Optional<String> ended = issue(node.profile().name() + ": Replay has stopped:");
         if (ended.isPresent()) {
             return CheckResult.critical(ended.get());
         }
