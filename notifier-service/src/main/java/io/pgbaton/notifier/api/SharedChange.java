@@ -99,9 +99,9 @@ class SharedChange {
         if (edition.isEmpty()) {
             return Answers.wrong("If-Match must be the ETag of GET /api/v1/subscriptions, or *");
         }
-        Optional<Response> refusal = refusal(terms, sent);
-        return refusal.isPresent()
-                ? refusal.get()
+        Optional<Response> denied = refusal(terms, sent);
+        return denied.isPresent()
+                ? denied.get()
                 : answer(operations, new SharedBook.Wish(edition.get(), change, terms.dryRun), sent, terms);
     }
 

@@ -15,7 +15,7 @@ import java.util.concurrent.CompletionStage;
 ///
 /// @param acknowledgedFailovers clusters in which acknowledging a lost-primary incident also acknowledges the
 ///   failover
-/// @param secrets the secrets that the configuration references, which must be masked in all output
+/// @param masker masks the secrets that the configuration references
 /// @param shared the API-managed subscriptions
 public record Subscriptions(
         Routing routing,

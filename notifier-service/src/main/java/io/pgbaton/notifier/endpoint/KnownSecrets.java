@@ -15,7 +15,7 @@ public final class KnownSecrets {
     /// Shorter values would match unrelated text.
     private static final int SHORTEST = 6;
 
-    /// A URL path segment of at least this length may be a secret by itself.
+    /// A URL path segment of at least this length may itself be a secret.
     private static final int SHORTEST_PART = 16;
 
     private final Set<String> secrets = new CopyOnWriteArraySet<>();

@@ -18,6 +18,8 @@ public record IncidentKey(ClusterId cluster, String what, String about) {
     private static final String WHAT = "incident_what";
     private static final String ABOUT = "incident_about";
     private static final int LONGEST = 120;
+
+    /// Matches the details text of the agent's `child_node_*` events, in either capitalization.
     private static final Pattern STANDBY = Pattern.compile("[Ss]tandby (\\S+) .*");
 
     public IncidentKey {

@@ -59,8 +59,8 @@ public record PageRhythm(
     }
 
     /// Returns the state after taking the action for one cluster.
-    public PageRhythm going(Way way, ClusterId cluster, Instant now) {
-        return switch (way) {
+    public PageRhythm going(Way action, ClusterId cluster, Instant now) {
+        return switch (action) {
             case Alone _ -> toldAlone(cluster, now);
             case Wait(Instant until) when together == null -> new PageRhythm(alone, until, null);
             case Wait _, Together _ -> this;
@@ -84,15 +84,15 @@ public record PageRhythm(
     }
 
     /// Returns the state after taking the action for a group.
-    public PageRhythm going(Way way, Set<ClusterId> clusters, Instant now) {
-        return switch (way) {
+    public PageRhythm going(Way action, Set<ClusterId> clusters, Instant now) {
+        return switch (action) {
             case Together _ -> toldTogether(now);
             case Alone _, Wait _ -> {
-                PageRhythm rhythm = this;
+                PageRhythm window = this;
                 for (ClusterId cluster : clusters) {
-                    rhythm = rhythm.going(way, cluster, now);
+                    window = window.going(action, cluster, now);
                 }
-                yield rhythm;
+                yield window;
             }
         };
     }

@@ -35,12 +35,12 @@ public record Routing(List<Subscription> subscriptions, ClusterLabels labels) {
     public List<Delivery> deliveries(Notice notice) {
         return subscriptions.stream()
                 .flatMap(subscription -> Stream.of(
-                                now(subscription, notice), later(subscription, notice), over(subscription, notice))
+                                direct(subscription, notice), later(subscription, notice), over(subscription, notice))
                         .flatMap(each -> each))
                 .toList();
     }
 
-    private static Stream<Delivery> now(Subscription subscription, Notice notice) {
+    private static Stream<Delivery> direct(Subscription subscription, Notice notice) {
         return subscription.to().stream()
                 .filter(target -> isWanted(subscription.match(), notice, target))
                 .filter(target -> !isAboutItself(notice.event(), target))

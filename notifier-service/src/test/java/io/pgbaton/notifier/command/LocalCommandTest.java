@@ -60,30 +60,30 @@ class LocalCommandTest {
         ClusterEvent event = Events.failover("orders");
         ClusterEvent.Outcome outcome = event.outcome();
         run(
-                "printf '%%s|%%s|%%s' %p \"%c\" %a > said",
+                "printf '%%s|%%s|%%s' %p \"%c\" %a > output",
                 new ClusterEvent(
                         event.id(),
                         event.at(),
                         event.cluster(),
                         event.subject(),
                         new ClusterEvent.Outcome(true, outcome.severity(), outcome.details(), data)));
-        return Files.readString(folder.resolve("said"));
+        return Files.readString(folder.resolve("output"));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"%d", "\"%d\"", "'%d'", "\\\"%d\\\"", "\"it's %d\"", "'say \"%d\"'", "100%% %d"})
     void neverExecutesEventText(String quoted) throws Exception {
-        run("printf %%s " + quoted + " > said", Events.of(EventKind.SERVER_DOWN, "orders", WICKED));
+        run("printf %%s " + quoted + " > output", Events.of(EventKind.SERVER_DOWN, "orders", WICKED));
 
-        assertThat(Files.readString(folder.resolve("said"))).contains("a 'b' \"c\" $(touch oops) `touch oops`; touch");
+        assertThat(Files.readString(folder.resolve("output"))).contains("a 'b' \"c\" $(touch oops) `touch oops`; touch");
         assertThat(folder.resolve("oops")).doesNotExist();
     }
 
     @Test
     void escapesControlCharacters() throws Exception {
-        run("printf %%s %d > said", Events.of(EventKind.SERVER_DOWN, "orders", "a\u0000b\u001b[2Kc"));
+        run("printf %%s %d > output", Events.of(EventKind.SERVER_DOWN, "orders", "a\u0000b\u001b[2Kc"));
 
-        assertThat(Files.readString(folder.resolve("said"))).isEqualTo("a\\x00b\\x1b[2Kc");
+        assertThat(Files.readString(folder.resolve("output"))).isEqualTo("a\\x00b\\x1b[2Kc");
     }
 
     @Test

@@ -80,7 +80,7 @@ class EmailChannelTest {
             Thread.ofVirtual().start(() -> takeAndHangUp(server));
 
             assertThat(send(server.getLocalPort(), Smtp.Tls.DISABLED, "", Optional.empty()))
-                    .isEqualTo(new AttemptOutcome.Delivered("250 taken"));
+                    .isEqualTo(new AttemptOutcome.Delivered("250 accepted"));
         }
     }
 
@@ -101,7 +101,7 @@ class EmailChannelTest {
                     return;
                 }
                 boolean ends = mail && line.equals(".");
-                answer = mail && !ends ? "" : line.equals("DATA") ? "354 go on" : "250 taken";
+                answer = mail && !ends ? "" : line.equals("DATA") ? "354 continue" : "250 accepted";
                 mail = line.equals("DATA") || (mail && !ends);
             }
         } catch (IOException e) {
