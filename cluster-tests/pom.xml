@@ -11,7 +11,7 @@
   <description>Architecture rules, the simulation and end-to-end tests with real fleets</description>
 
   <properties>
-    <test.long>**/KilledMonitorsTest.java,**/SwitchoverFaultsTest.java,**/OutagesTest.java,**/AdoptionTest.java,**/EveryCommandTest.java,**/LeastPrivilegeTest.java,**/UserGuideTest.java,**/LoginMatrixTest.java</test.long>
+    <test.long>**/KilledMonitorsTest.java,**/SwitchoverFaultsTest.java,**/OutagesTest.java,**/AdoptionTest.java,**/EveryCommandTest.java,**/LeastPrivilegeTest.java,**/TutorialTest.java,**/LoginMatrixTest.java</test.long>
   </properties>
 
   <dependencies>

@@ -81,7 +81,7 @@ class AdoptionTest {
         assertThat(ended.status()).isEqualTo(25);
         assertThat(ended.output())
                 .contains("must    primary in repmgr.nodes: none")
-                .contains("must    node 1 (n1): registered as standby, runs as primary");
+                .contains("must    node 1 (n1): registered as standby, running as primary");
         assertThat(pgbaton.agentConf(PRIMARY)).doesNotExist();
     }
 
@@ -130,8 +130,8 @@ class AdoptionTest {
                 .atMost(PATIENCE)
                 .untilAsserted(() -> assertThat(pgbaton.pgbaton(
                                 "primary", "register", "--cluster", "orders", "--node-id", "1", "--dry-run"))
-                        .satisfies(ended -> assertThat(ended.output()).contains("adopt it as primary")));
-        assertThat(pgbaton.adopt(PRIMARY, "--undo").output()).contains("the agent of this node runs");
+                        .satisfies(ended -> assertThat(ended.output()).contains("which is already writable, as the first primary")));
+        assertThat(pgbaton.adopt(PRIMARY, "--undo").output()).contains("the agent of this node is running");
 
         guards.forEach(guard -> Signal.TERM.sendTo(guard.pid()));
         await("the guards to exit")
@@ -176,14 +176,14 @@ class AdoptionTest {
         }
         Pgbaton.Ended early = pgbaton.adopt(WITNESS, "--finish");
         assertThat(early.status()).isEqualTo(25);
-        assertThat(early.output()).contains("repmgrd is not stopped on n1");
+        assertThat(early.output()).contains("stop repmgrd on n1");
 
         NODES.forEach(repmgr::stopRepmgrd);
         List.of(STANDBY, PRIMARY, WITNESS).forEach(pgbaton::startAgent);
         Pgbaton.Ended finished = pgbaton.adopt(WITNESS, "--finish");
 
         assertThat(finished.status()).as(finished.output()).isZero();
-        assertThat(finished.output()).contains("node 2 is primary of orders", "orders is pgbaton's: 3 members");
+        assertThat(finished.output()).contains("node 2 is primary of orders", "orders is managed by pgbaton: 3 members");
         await("a healthy cluster")
                 .atMost(PATIENCE)
                 .untilAsserted(() -> assertThat(pgbaton.pgbaton("cluster", "show", "orders"))

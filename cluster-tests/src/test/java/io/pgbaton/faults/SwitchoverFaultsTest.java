@@ -61,7 +61,7 @@ class SwitchoverFaultsTest {
         JsonNode outcome = played(scene);
 
         assertThat(outcome.get("figures").get("handovers").asInt()).isZero();
-        assertThat(said(outcome)).startsWith("exit 18: ").contains("goes on as primary: the PgBouncer of");
+        assertThat(said(outcome)).startsWith("exit 18: ").contains("stays primary: the PgBouncer of");
     }
 
     @ParameterizedTest

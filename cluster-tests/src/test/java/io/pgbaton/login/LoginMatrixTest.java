@@ -197,9 +197,9 @@ class LoginMatrixTest {
     /// access check.
     private static String letter(HttpResponse<String> answer) {
         return switch (answer.statusCode()) {
-            case 401 -> answer.body().contains("log in first") ? "L" : "A";
+            case 401 -> answer.body().contains("Authentication required") ? "L" : "A";
             case 403 -> "R";
-            case 404 -> answer.body().matches("(?s).*(is known to|there is nothing at).*") ? "H" : "A";
+            case 404 -> answer.body().matches("(?s).*(is not visible to|No resource at).*") ? "H" : "A";
             default -> answer.statusCode() < 500 ? "A" : "?";
         };
     }

@@ -210,37 +210,37 @@ class EveryCommandTest {
     @ParameterizedTest
     @Order(4)
     @CsvSource(delimiter = '|', textBlock = """
-        primary register --node-id 1                            | 8  | the cluster has a primary already: n1
-        primary register --node-id 2                            | 8  | the cluster has a primary already: n1
-        primary unregister --node-id 1                          | 1  | n1 is the primary: make another node primary first
-        primary unregister --node-id 1 --force                  | 1  | n1 is the primary: make another node primary first
-        standby clone --node-id 2                               | 1  | the data directory of n2 is not empty
-        standby register --node-id 2                            | 1  | n2 is a member of the cluster already
-        standby unregister --node-id 9                          | 1  | node 9 is not a member
-        standby unregister --node-id 1                          | 1  | n1 is the primary
-        witness register --node-id 2                            | 1  | n2 is a member of the cluster already
-        witness unregister --node-id 2                          | 1  | node 2 (n2) is no witness: pgbaton standby unregister
-        standby promote --node-id 1                             | 8  | n1 is the primary already
-        standby promote --node-id 2                             | 8  | primary n1 is not lost: replace it by a switchover
-        standby promote --node-id 9                             | 8  | node 9 is not a server of this cluster
-        standby follow --node-id 1                              | 1  | n1 is the primary: it follows nobody
-        standby follow --node-id 3 --upstream-node-id 3         | 1  | node 3 is not another server of this cluster
-        standby follow --node-id 3 --upstream-node-id 9         | 1  | node 9 is not another server of this cluster
-        standby switchover --to 1                               | 18 | n1 is the primary already
-        standby switchover --cancel                             | 18 | no switchover is planned
-        standby switchover --to 2 --at 2020-01-01T00:00:00Z     | 18 | is over already
-        node rejoin --node-id 1                                 | 1  | n1 is the primary
-        node rejoin --node-id 2                                 | 1  | n2 is a standby already and streams
-        node rejoin --node-id 9                                 | 1  | node 9 is not a server of this cluster
-        node service --action=stop --node-id 1                  | 1  | n1 is the primary: make another node primary first
-        node service --action=restart --node-id 1               | 1  | n1 is the primary: make another node primary first
-        node service --action=start --node-id 1                 | 1  | n1 is the primary and runs
-        node service --action=start --node-id 2                 | 1  | n2 runs already
-        node service --action=reload --node-id 9                | 1  | node 9 is not a member of this cluster
-        service unpause                                         | 1  | it is not paused
-        cluster label --remove team                             | 1  | no command has set the label team
-        cluster acknowledge                                     | 1  | there is no failover to acknowledge
-        cluster accept-loss                                     | 1  | primary n1 is not lost
+        primary register --node-id 1              | 8  | the cluster already has a primary: n1
+        primary register --node-id 2              | 8  | the cluster already has a primary: n1
+        primary unregister --node-id 1            | 1  | n1 is the primary; run `pgbaton standby switchover`
+        primary unregister --node-id 1 --force    | 1  | n1 is the primary; run `pgbaton standby switchover`
+        standby clone --node-id 2                 | 1  | the data directory of n2 is not empty
+        standby register --node-id 2              | 1  | n2 is already a member of the cluster
+        standby unregister --node-id 9            | 1  | node 9 is not a member
+        standby unregister --node-id 1            | 1  | n1 is the primary
+        witness register --node-id 2              | 1  | n2 is already a member of the cluster
+        witness unregister --node-id 2            | 1  | node 2 (n2) is not a witness: use pgbaton standby unregister
+        standby promote --node-id 1               | 8  | n1 is already the primary
+        standby promote --node-id 2               | 8  | primary n1 is not down; to replace it, run
+        standby promote --node-id 9               | 8  | node 9 is not a server of this cluster
+        standby follow --node-id 1                | 1  | n1 is the primary and cannot follow another node
+        standby follow --node-id 3 --upstream-node-id 3 | 1  | node 3 is not another server of this cluster
+        standby follow --node-id 3 --upstream-node-id 9 | 1  | node 9 is not another server of this cluster
+        standby switchover --to 1                 | 18 | n1 is already the primary
+        standby switchover --cancel               | 18 | no switchover is planned
+        standby switchover --to 2 --at 2020-01-01T00:00:00Z | 18 | is in the past
+        node rejoin --node-id 1                   | 1  | n1 is the primary
+        node rejoin --node-id 2                   | 1  | n2 is already a streaming standby
+        node rejoin --node-id 9                   | 1  | node 9 is not a server of this cluster
+        node service --action=stop --node-id 1    | 1  | n1 is the primary; run `pgbaton standby switchover`
+        node service --action=restart --node-id 1 | 1  | n1 is the primary; run `pgbaton standby switchover`
+        node service --action=start --node-id 1   | 1  | n1 is the primary and is already running
+        node service --action=start --node-id 2   | 1  | n2 is already running
+        node service --action=reload --node-id 9  | 1  | node 9 is not a member of this cluster
+        service unpause                           | 1  | automatic failover is not paused
+        cluster label --remove team               | 1  | label team was not set by a command
+        cluster acknowledge                       | 1  | there is no failover to acknowledge
+        cluster accept-loss                       | 1  | primary n1 is not down
         """)
     void refusesInvalidCommandInOneLine(String command, int code, String line)
             throws IOException, InterruptedException {
@@ -272,7 +272,7 @@ class EveryCommandTest {
                         assertThat(succeeds("node status --node-id 3").output()).contains("Upstream node: n2"));
 
         Sandbox.Ended circle = pgbaton("standby follow --node-id 2 --upstream-node-id 3");
-        assertThat(circle.errors()).contains("n3 streams from n2: they would feed each other");
+        assertThat(circle.errors()).contains("n3 streams from n2, so this would create a replication cycle");
         Sandbox.Ended feeding = pgbaton("standby unregister --node-id 2");
         assertThat(feeding.errors()).contains("n3 streams from n2").hasLineCount(1);
         assertThat(feeding.status()).isEqualTo(1);
@@ -289,9 +289,9 @@ class EveryCommandTest {
         succeeds("node service --action=restart --checkpoint --node-id 3");
         succeeds("node service --action=stop --node-id 3");
 
-        assertThat(pgbaton("node rejoin --node-id 3").errors()).contains("n3 was stopped by an operator: start it");
+        assertThat(pgbaton("node rejoin --node-id 3").errors()).contains("n3 was stopped by an operator; start it");
         assertThat(pgbaton("node service --action=restart --node-id 3").errors())
-                .contains("n3 is down: start it");
+                .contains("n3 is down; start it");
         assertThat(pgbaton("standby switchover --to n3 --dry-run").status()).isEqualTo(18);
         assertThat(pgbaton("node check --node-id 3 --role").status()).isEqualTo(2);
         assertThat(pgbaton("cluster show").status()).isEqualTo(25);
@@ -304,7 +304,7 @@ class EveryCommandTest {
     @Order(8)
     void unregistersAndRegistersStandby() throws IOException, InterruptedException {
         succeeds("standby unregister --node-name n3");
-        assertThat(pgbaton("standby switchover --to 3").errors()).contains("has no node \"3\": it has n1 (1), n2 (2)");
+        assertThat(pgbaton("standby switchover --to 3").errors()).contains("has no node \"3\"; known nodes: n1 (1), n2 (2)");
 
         succeeds("standby register --node-id 3 --dry-run");
         succeeds("standby register --node-id 3");
@@ -315,14 +315,14 @@ class EveryCommandTest {
     @Order(9)
     void stopsAndStartsLocalAgent() throws IOException, InterruptedException {
         String conf = " -f " + sandbox.agentConf(3);
-        assertThat(pgbaton("daemon start" + conf).errors()).contains("the agent of node 3 on this host runs already");
+        assertThat(pgbaton("daemon start" + conf).errors()).contains("the agent of node 3 on this host is already running");
         assertThat(succeeds("daemon stop --dry-run" + conf).output()).contains("would run: pid=$(sed");
 
         assertThat(succeeds("daemon stop" + conf).output()).contains("the agent of node 3 on this host is stopped");
 
         Sandbox.Ended again = pgbaton("daemon stop" + conf);
         assertThat(again.errors())
-                .contains("the agent of node 3 on this host is not there")
+                .contains("the agent of node 3 on this host is not running")
                 .hasLineCount(1);
         assertThat(again.status()).isEqualTo(27);
         await().atMost(PATIENCE)
@@ -331,7 +331,7 @@ class EveryCommandTest {
                         .isEqualTo(2));
         await().atMost(PATIENCE).untilAsserted(() -> {
             Sandbox.Ended unheard = pgbaton("standby switchover --to n3 --dry-run");
-            assertThat(unheard.errors()).contains("nothing heard of the agent of n3 lately");
+            assertThat(unheard.errors()).contains("no recent heartbeat from the agent of n3");
             assertThat(unheard.status()).isEqualTo(18);
         });
 
@@ -344,7 +344,7 @@ class EveryCommandTest {
     void refusesToStopAgentOfPrimary() throws IOException, InterruptedException {
         Sandbox.Ended refused = pgbaton("daemon stop -f " + sandbox.agentConf(1));
 
-        assertThat(refused.errors()).contains("has the primary", "--force").hasLineCount(1);
+        assertThat(refused.errors()).contains("manages the primary", "--force").hasLineCount(1);
         assertThat(refused.status()).isEqualTo(1);
     }
 
@@ -392,7 +392,7 @@ class EveryCommandTest {
 
         succeeds("service unpause");
         Sandbox.Ended away = pgbaton("node rejoin --node-id 2 --dry-run");
-        assertThat(away.errors()).contains("nothing heard of the agent of n2 lately");
+        assertThat(away.errors()).contains("no recent heartbeat from the agent of n2");
         succeeds("daemon start --wait 60 -f " + sandbox.agentConf(2));
         awaitAllWell();
         assertThat(succeeds("cluster event --event standby_promote").output()).contains("n3");

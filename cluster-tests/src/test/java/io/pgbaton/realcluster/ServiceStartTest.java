@@ -29,7 +29,7 @@ class ServiceStartTest {
         ExternalCommand.Ended ended = run(service, "subscriptions: []\n", "quarkus.http.host=0.0.0.0");
 
         assertThat(ended.output())
-                .contains("this service listens on 0.0.0.0 without TLS and login", "pgbaton.security.insecure=true")
+                .contains("This service listens on 0.0.0.0 without TLS and authentication", "pgbaton.security.insecure=true")
                 .doesNotContain("Listening on");
         assertThat(ended.status()).isNotZero();
     }

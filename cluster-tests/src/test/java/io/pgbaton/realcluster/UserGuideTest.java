@@ -39,13 +39,18 @@ class UserGuideTest {
 
     @BeforeAll
     static void typeTheSession() throws IOException {
-        blocks = BLOCK.matcher(Files.readString(Path.of("..", "docs", "user-guide.md")))
+        blocks = BLOCK.matcher(Files.readString(Path.of("..", "docs", "getting-started", "tutorial.md")))
                 .results()
                 .map(block -> block.group(1))
                 .toList();
         port = FreePort.nextThousand();
         session = GuideSession.start(port);
-        printed = session.type(blocks.getFirst());
+        printed = session.type(setup());
+    }
+
+    /// Returns the commands of all blocks except the last, which cleans up.
+    private static String setup() {
+        return String.join("", blocks.subList(0, blocks.size() - 1));
     }
 
     @AfterAll
@@ -58,8 +63,8 @@ class UserGuideTest {
     @Test
     @Order(1)
     void tutorialIsShort() {
-        assertThat(blocks).as("the setup and the cleanup").hasSize(2);
-        assertThat(blocks.getFirst().lines().count()).isLessThanOrEqualTo(MOST_LINES);
+        assertThat(blocks).as("the setup and the cleanup").hasSizeGreaterThan(1);
+        assertThat(setup().lines().count()).isLessThanOrEqualTo(MOST_LINES);
     }
 
     @Test

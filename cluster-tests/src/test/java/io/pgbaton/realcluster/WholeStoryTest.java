@@ -143,7 +143,7 @@ class WholeStoryTest {
     @Order(5)
     void inboxHoldsMailAndSignedWebhook() throws IOException, InterruptedException {
         String inbox = sandbox.run("inbox").output();
-        assertThat(inbox).contains("mail", "FAILOVER").contains("failover_promote.v1", "signature right");
+        assertThat(inbox).contains("mail", "FAILOVER").contains("failover_promote.v1", "signature valid");
     }
 
     @Test

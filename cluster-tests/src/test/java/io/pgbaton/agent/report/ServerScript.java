@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Plays a transcript of one server and its agent. Once per simulated second, the real [ServerEvents] and
 /// [TroubleDetector] receive the probe, disk and server results that the commands specify. The `disk` command
-/// stands in for [StorageCheck].
+/// simulates [StorageCheck].
 public final class ServerScript {
 
     private static final Path NOWHERE = Path.of("/nonexistent");
@@ -130,7 +130,7 @@ public final class ServerScript {
             case "write" -> write(words[1]);
             case "directory" ->
                 stateDirectory =
-                        answer(words[1]).map(_ -> "its agent's state_directory cannot be written (" + words[1] + ")");
+                        answer(words[1]).map(_ -> "Cannot write to the agent's state_directory (" + words[1] + ")");
             case "slot" -> slots = slot(words[1]);
             case "disk" -> storage = disk(words[1]);
             case "commits" -> unconfirmed = commits(words[1]);
@@ -171,9 +171,9 @@ public final class ServerScript {
     private static Optional<Trouble> disk(String what) {
         return switch (what) {
             case "full" ->
-                Optional.of(new Trouble(Reason.WAL_DISK_FULL, "pg_wal has less room left than one segment of 16 MiB"));
+                Optional.of(new Trouble(Reason.WAL_DISK_FULL, "pg_wal has less than one 16 MiB segment free."));
             case "read-only" ->
-                Optional.of(new Trouble(Reason.READ_ONLY_FILE_SYSTEM, "its file system is mounted read-only"));
+                Optional.of(new Trouble(Reason.READ_ONLY_FILE_SYSTEM, "The file system is mounted read-only."));
             case "sound" -> Optional.empty();
             default -> throw new IllegalArgumentException("unknown disk state: " + what);
         };

@@ -113,7 +113,7 @@ class ExplainedTest {
         assertThat(explained.answers().getFirst().steps())
                 .as("an older agent reports no steps")
                 .isEmpty();
-        assertThat(explained.waitedFor()).isEqualTo("n3, 100 ms, of which 81 ms: ending its WAL receiver");
+        assertThat(explained.waitedFor()).isEqualTo("n3, 100 ms, of which 81 ms: stopping its WAL receiver");
     }
 
     @Test

@@ -57,7 +57,7 @@ class CredentialsResourceTest {
         assertThat(joined.getStatus()).as(body(joined)).isEqualTo(200);
         assertThat(JsonCodec.read((byte[]) joined.getEntity(), IssuedCredentials.class))
                 .isInstanceOf(JsonCodec.Known.class);
-        assertError(resource.join(request), 403, "was used already");
+        assertError(resource.join(request), 403, "has already been used");
         assertError(resource.join("{}"), 400, "is not a valid JoinRequest");
         assertError(resource.renew("nonsense"), 400, "is not a valid RenewalRequest");
         assertThat(resource.trust().getStatus()).isEqualTo(200);
@@ -70,6 +70,6 @@ class CredentialsResourceTest {
 
     @Test
     void returnsServiceUnavailableWhenCaIsUnreadable(@TempDir Path path) {
-        assertError(resource(Optional.of(new AuthorityFolder(path))).trust(), 503, "cannot be read");
+        assertError(resource(Optional.of(new AuthorityFolder(path))).trust(), 503, "failed to read");
     }
 }

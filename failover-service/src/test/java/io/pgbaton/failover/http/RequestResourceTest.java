@@ -172,7 +172,7 @@ class RequestResourceTest {
         assertThat(far.warnings())
                 .singleElement()
                 .asString()
-                .startsWith("Kafka at 192.0.2.1:9092 is reached in plain text: ")
+                .startsWith("The connection to Kafka at 192.0.2.1:9092 is not encrypted")
                 .contains("pgbaton.kafka.security.protocol");
         far.thread().close();
     }

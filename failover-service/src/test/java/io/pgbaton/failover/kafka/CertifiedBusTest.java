@@ -104,9 +104,9 @@ class CertifiedBusTest {
             admin.createTopics(List.of(new NewTopic(TOPIC, 1, (short) 1))).all().get();
 
             assertThat(problem(strange, port).orElseThrow())
-                    .contains("the broker's certificate comes from an authority that is unknown here");
-            assertThat(problem(refused, port).orElseThrow()).contains("the broker refuses this part's certificate");
-            assertThat(problem(good, port).orElseThrow()).contains("does not allow it [WRITE] on topic " + TOPIC);
+                    .contains("the broker's certificate was issued by an untrusted CA");
+            assertThat(problem(refused, port).orElseThrow()).contains("the broker rejected this component's certificate");
+            assertThat(problem(good, port).orElseThrow()).contains("does not authorize [WRITE] on topic " + TOPIC);
 
             admin.createAcls(List.of(new AclBinding(
                             new ResourcePattern(ResourceType.TOPIC, TOPIC, PatternType.LITERAL),
