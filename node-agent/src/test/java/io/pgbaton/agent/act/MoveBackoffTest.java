@@ -53,10 +53,10 @@ class MoveBackoffTest {
     @Test
     void reportsEachCauseOnceUntilReset() {
         MoveBackoff attempts = new MoveBackoff();
-        assertThat(attempts.isNews(REJOIN, "no log from 0/3000000 on")).isTrue();
-        assertThat(attempts.isNews(REJOIN, "no log from 0/4000000 on")).isFalse();
+        assertThat(attempts.isNews(REJOIN, "no WAL from 0/3000000 onward")).isTrue();
+        assertThat(attempts.isNews(REJOIN, "no WAL from 0/4000000 onward")).isFalse();
         assertThat(attempts.isNews(REJOIN, "the disk is full")).isTrue();
         attempts.tellAnew();
-        assertThat(attempts.isNews(REJOIN, "no log from 0/4000000 on")).isTrue();
+        assertThat(attempts.isNews(REJOIN, "no WAL from 0/4000000 onward")).isTrue();
     }
 }

@@ -79,7 +79,7 @@ class AssessmentTest {
                         SHOULD,
                         false,
                         new Found().standby().setting("recovery_min_apply_delay", "3600000")),
-                fault("postmaster.opts", SHOULD, false, new Found().startUnknown("may not be read")),
+                fault("postmaster.opts", SHOULD, false, new Found().startUnknown("is not readable")),
                 fault("replication connection", MUST, false, new Found().refusesReplication("no pg_hba.conf entry")),
                 fault("password in conninfo", MUST, false, new Found().passwordInConninfo("no password supplied")),
                 fault("conninfo", MUST, false, new Found().conf("conninfo", "user=repmgr dbname=repmgr")),
@@ -137,7 +137,7 @@ class AssessmentTest {
     void reportsEachMissingPrivilegeWithGrant(RequiredPrivilege right) {
         assertThat(wrong(new Found().lacking(right).facts())).singleElement().satisfies(finding -> {
             assertThat(finding.what())
-                    .isEqualTo("right " + right.name().toLowerCase(Locale.ROOT).replace('_', ' '));
+                    .isEqualTo("privilege " + right.name().toLowerCase(Locale.ROOT).replace('_', ' '));
             assertThat(finding.change()).contains("repmgr").endsWith(";").doesNotContain("%");
         });
     }
@@ -157,7 +157,7 @@ class AssessmentTest {
         assertThat(Assessment.of(new Found().lacking().facts()))
                 .filteredOn(finding -> finding.what().equals("role repmgr"))
                 .extracting(Finding::value)
-                .containsExactly("no superuser");
+                .containsExactly("not a superuser");
     }
 
     static Stream<Arguments> questions() {

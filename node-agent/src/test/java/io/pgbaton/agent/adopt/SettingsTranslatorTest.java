@@ -75,9 +75,9 @@ class SettingsTranslatorTest {
                 .containsOnlyKeys("node_id", "node_name", "witness")
                 .containsEntry("witness", "on");
         assertThat(dropped(witness))
-                .containsEntry("data_directory", "a witness has no server here")
-                .containsEntry("priority", "a witness has no server here")
-                .containsEntry("conninfo", "a witness has no server here");
+                .containsEntry("data_directory", "a pgbaton witness has no server")
+                .containsEntry("priority", "a pgbaton witness has no server")
+                .containsEntry("conninfo", "a pgbaton witness has no server");
     }
 
     @Test
@@ -89,9 +89,9 @@ class SettingsTranslatorTest {
                         .conf("reconnect_attempts", "6")
                         .conf("log_file", "/var/log/repmgr.log")
                         .conf("my_own", "1")))
-                .containsEntry("promote_command", "the agent promotes and follows by itself")
+                .containsEntry("promote_command", "the agent promotes and follows automatically")
                 .containsEntry("service_stop_command", "the agent starts and stops its server with pg_ctl")
-                .containsEntry("my_own", "has no counterpart")
+                .containsEntry("my_own", "has no equivalent in pgbaton")
                 .containsKeys("event_notification_command", "reconnect_attempts", "log_file")
                 .doesNotContainKeys("node_id", "conninfo", "failover");
     }

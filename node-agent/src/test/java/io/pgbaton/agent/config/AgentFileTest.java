@@ -138,7 +138,7 @@ class AgentFileTest {
         assertThat(load("recovery_min_apply_delay = 1h").warnings())
                 .singleElement()
                 .asString()
-                .endsWith("set priority = 0");
+                .endsWith("Set priority = 0.");
         assertThat(load("recovery_min_apply_delay = 1h", "priority = 0").warnings())
                 .isEmpty();
     }
@@ -146,7 +146,7 @@ class AgentFileTest {
     @Test
     void warnsAboutUnknownSettingWithLineNumber() {
         assertThat(load("monitoring_history=yes").warnings())
-                .containsExactly("agent.conf line 7: monitoring_history is not a setting of pgbaton: ignored");
+                .containsExactly("agent.conf line 7: monitoring_history is not a pgbaton setting and is ignored");
     }
 
     @Test
@@ -157,7 +157,7 @@ class AgentFileTest {
         // the sample file points to a remote Kafka
         assertThat(AgentFile.load(file("shipped.conf", all.replace("insecure=false", "insecure=true")))
                         .warnings())
-                .noneSatisfy(warning -> assertThat(warning).contains("is not a setting"));
+                .noneSatisfy(warning -> assertThat(warning).contains("is not a pgbaton setting"));
         assertThat(load("pgbouncer_databases = x").warnings()).isEmpty();
     }
 
@@ -228,7 +228,7 @@ class AgentFileTest {
                 .isEqualTo(loaded.config().dangers())
                 .singleElement()
                 .asString()
-                .startsWith("this agent listens on 0.0.0.0:8008 without TLS and login: ");
+                .startsWith("This agent listens on 0.0.0.0:8008 without TLS or authentication: ");
     }
 
     @Test
@@ -237,7 +237,7 @@ class AgentFileTest {
                         .warnings())
                 .last()
                 .asString()
-                .startsWith("http_listen is every address of this host and advertised_url is not set");
+                .startsWith("http_listen is a wildcard address and advertised_url is not set");
     }
 
     @Test
@@ -254,7 +254,7 @@ class AgentFileTest {
         assertThat(AgentFile.load(file).warnings())
                 .singleElement()
                 .asString()
-                .startsWith("secret.conf line 1: cluster_secret holds a secret")
+                .startsWith("secret.conf line 1: cluster_secret contains a secret")
                 .doesNotContain("sixteen");
     }
 
@@ -295,31 +295,31 @@ class AgentFileTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        host=a service=prod                  | service is not read here
-        service=prod                         | service is not read here
-        host=a,b                             | host names several
-        hostaddr=10.0.0.1,10.0.0.2           | hostaddr names several
-        hostaddr=300.1.1.1                   | hostaddr=300.1.1.1 is no numeric address
-        host=a port=5432,5433                | port=5432,5433: one port
-        host=a port=99999                    | port=99999: one port from 1 to 65535
-        host=a target_session_attrs=read-write | target_session_attrs=read-write: it names this node's one server
+        host=a service=prod                  | service is not supported
+        service=prod                         | service is not supported
+        host=a,b                             | host lists several hosts
+        hostaddr=10.0.0.1,10.0.0.2           | hostaddr lists several hosts
+        hostaddr=300.1.1.1                   | hostaddr=300.1.1.1 is not a numeric address
+        host=a port=5432,5433                | port=5432,5433: expected a single port
+        host=a port=99999                    | port=99999: expected a single port from 1 to 65535
+        host=a target_session_attrs=read-write | target_session_attrs=read-write: conninfo must connect to this node's
         host=a load_balance_hosts=random     | load_balance_hosts=random
-        host=a requirepeer=x                 | requirepeer cannot be kept
-        host=a sslcrl=/etc/crl               | sslcrl goes with sslmode=verify-full
-        host=a sslcrldir=/etc/crl            | sslcrldir cannot be kept
-        host=a ssl_min_protocol_version=TLSv1.3 | ssl_min_protocol_version cannot be kept
-        host=a sslpassword=x                 | sslpassword would stand in the process list
-        host=a channel_binding=maybe         | channel_binding=maybe is nothing that
-        host=a require_auth=!md5,password    | require_auth=!md5,password is nothing that
-        host=a sslmode=full                  | sslmode=full is nothing that
-        host=a sslrootcert=system sslmode=require | sslmode=require with sslrootcert=system
-        host=a/b?c=d                         | host=a/b?c=d: a host name or an address
-        host=a prot=5432                     | prot is no keyword
-        host=/run/postgresql                 | is a socket of this host
+        host=a requirepeer=x                 | requirepeer is not supported by the agent's connections
+        host=a sslcrl=/etc/crl               | sslcrl requires sslmode=verify-full
+        host=a sslcrldir=/etc/crl            | sslcrldir is not supported by the agent's connections
+        host=a ssl_min_protocol_version=TLSv1.3 | ssl_min_protocol_version is not supported by the agent's connections
+        host=a sslpassword=x                 | sslpassword would be visible in the process list
+        host=a channel_binding=maybe         | channel_binding=maybe is not a value that
+        host=a require_auth=!md5,password    | require_auth=!md5,password is not a value that
+        host=a sslmode=full                  | sslmode=full is not a value that
+        host=a sslrootcert=system sslmode=require | sslmode=require cannot be used with sslrootcert=system
+        host=a/b?c=d                         | host=a/b?c=d: expected a host name or an IP address
+        host=a prot=5432                     | prot is not a libpq connection keyword
+        host=/run/postgresql                 | is a Unix-domain socket
         user=u                               | host is missing
-        host=a hostaddr=10.0.0.1 sslmode=verify-full | hostaddr beside host
-        postgresql://a,b/db                  | host names several
-        postgresql://a/db?nosuch=1           | nosuch is no keyword
+        host=a hostaddr=10.0.0.1 sslmode=verify-full | hostaddr cannot be combined with host
+        postgresql://a,b/db                  | host lists several hosts
+        postgresql://a/db?nosuch=1           | nosuch is not a libpq connection keyword
         """)
     void rejectsUnsupportedConninfoKeywords(String conninfo, String problem) {
         assertThatThrownBy(
@@ -386,30 +386,30 @@ class AgentFileTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        node_id = 1                | agent.conf line 7: node_id is set already in agent.conf line 1
-        http_listen = '::1:8008'   | agent.conf line 7: http_listen = '::1:8008': address:port
-        http_listen = '0.0.0.0:99999' | http_listen = '0.0.0.0:99999': address:port
-        advertised_url = 'db1:8008' | advertised_url = 'db1:8008': http://host:port
-        http_listen = '10.0.0.1:8008' | agent.conf line 7: http_listen = '10.0.0.1:8008': other hosts reach this
-        peer_listen = '*:8009'     | has no credentials: pgbaton node enrol makes them; insecure = yes starts without
-        advertised_peer_url = 'https://h:1' | it has to begin with http://, since this agent has none
-        peer_sslmode = 'full'      | sslmode=full is nothing that libpq and the agent know
-        drift = 2                  | drift = '2': a number from 0 to 0.5
+        node_id = 1                | agent.conf line 7: node_id is already set in agent.conf line 1
+        http_listen = '::1:8008'   | agent.conf line 7: http_listen = '::1:8008': expected address:port
+        http_listen = '0.0.0.0:99999' | http_listen = '0.0.0.0:99999': expected address:port
+        advertised_url = 'db1:8008' | advertised_url = 'db1:8008': expected http://host:port
+        http_listen = '10.0.0.1:8008' | agent.conf line 7: http_listen = '10.0.0.1:8008': other hosts can reach
+        peer_listen = '*:8009'     | has no credentials: create them with pgbaton node enrol, or set insecure = yes
+        advertised_peer_url = 'https://h:1' | must start with http://, because this agent has no credentials
+        peer_sslmode = 'full'      | sslmode=full is not a value that both libpq and the agent support
+        drift = 2                  | drift = '2': expected a number from 0 to 0.5
         pg_ctl_options = '-o "-c recovery_target_time=2020"' | recovery_target_time on the command line
         pg_ctl_options = '-o --primary-conninfo=x' | primary_conninfo on the command line
-        upstream_node_id = 'x'     | agent.conf line 7: upstream_node_id = 'x': a whole number from 1
-        priority = -1              | agent.conf line 7: priority = '-1': a whole number from 0
-        rejoin_by_clone = maybe    | agent.conf line 7: rejoin_by_clone = 'maybe': true or false
-        lease = soon               | agent.conf line 7: lease = 'soon': a duration from 1s to 300s
+        upstream_node_id = 'x'     | agent.conf line 7: upstream_node_id = 'x': expected an integer of at least 1
+        priority = -1              | agent.conf line 7: priority = '-1': expected an integer of at least 0
+        rejoin_by_clone = maybe    | agent.conf line 7: rejoin_by_clone = 'maybe': expected true or false
+        lease = soon               | agent.conf line 7: lease = 'soon': expected a duration from 1s to 300s
         lease = 1s                 | at most a third of lease
-        cluster_secret = 'short'   | cluster_secret: at least 16 characters
-        labels = payments          | agent.conf line 7: labels = 'payments': at most 16 of name=value
-        failover = perhaps         | agent.conf line 7: failover = 'perhaps': one of automatic, manual
+        cluster_secret = 'short'   | cluster_secret: must have at least 16 characters
+        labels = payments          | agent.conf line 7: labels = 'payments': at most 16 comma-separated name=value pairs
+        failover = perhaps         | agent.conf line 7: failover = 'perhaps': expected one of automatic, manual
         location = 'open           | agent.conf line 7: location: the closing quote is missing
-        tablespace_mapping = '/a'  | agent.conf line 7: tablespace_mapping = '/a': OLD=NEW[,OLD=NEW], absolute paths
-        barman_config = '/b.conf'  | agent.conf line 7: barman_config = '/b.conf': set together with barman_server
+        tablespace_mapping = '/a'  | agent.conf line 7: tablespace_mapping = '/a': expected OLD=NEW[,OLD=NEW] with
+        barman_config = '/b.conf'  | agent.conf line 7: barman_config = '/b.conf': must be set together with barman_server
         pgbackrest_stanza = '$(x)' | a name of letters, digits, _, . and -
-        recovery_min_apply_delay=x | agent.conf line 7: recovery_min_apply_delay = 'x': a duration
+        recovery_min_apply_delay=x | agent.conf line 7: recovery_min_apply_delay = 'x': expected a PostgreSQL duration
         include 'nowhere.conf'     | nowhere.conf: no such file
         """)
     void invalidValueProducesOneLineErrorWithLocation(String line, String message) {
@@ -425,7 +425,7 @@ class AgentFileTest {
         assertThat(load("http_listen = '10.0.0.1:8008'", "insecure = yes").warnings())
                 .first()
                 .asString()
-                .startsWith("neither credentials nor cluster_secret is set");
+                .startsWith("peer_listen is reachable from the network, but neither credentials nor cluster_secret is set");
         AgentConfig.Loaded secret =
                 load("http_listen = '10.0.0.1:8008'", "cluster_secret = 'sixteen-or-more-x'", "insecure = yes");
         assertThat(secret.warnings()).isEqualTo(secret.config().dangers());

@@ -51,7 +51,7 @@ class ChannelBindingTest {
         AgentConfig config = load(more, withPassword, 15);
 
         assertThat(config.node().login().get("channel_binding").orElse("")).isEqualTo(binding);
-        assertThat(config.dangers()).hasSize(dangers).allMatch(line -> line.contains("in clear text"));
+        assertThat(config.dangers()).hasSize(dangers).allMatch(line -> line.contains("in cleartext"));
     }
 
     @Test

@@ -37,14 +37,14 @@ class BackupRestoreTest {
     void rejectsBackupOutsideUpstreamHistory() {
         assertThat(misfit(OURS, 1, "0/3000028").orElseThrow())
                 .isEqualTo(
-                        "backup b1 ends at 0/3000028 of timeline 1, which the server to follow, on timeline 3, has not"
-                                + " been through: take a new backup, or clone with --from pg_basebackup");
+                        "backup b1 ends at 0/3000028 on timeline 1, which is not in the history of the upstream"
+                                + " (timeline 3): take a new backup, or clone with --from pg_basebackup");
         assertThat(misfit(OURS, 2, "0/2000000")).isPresent();
     }
 
     @Test
     void rejectsBackupOfAnotherDatabaseSystem() {
         assertThat(misfit(new SystemId("8"), 1, "0/1000000").orElseThrow())
-                .startsWith("backup b1 is of database system 8, the cluster is 7: ");
+                .startsWith("backup b1 has system identifier 8, but the cluster has 7: ");
     }
 }

@@ -89,7 +89,7 @@ class StateTest {
     void rejectsSecondAgentForSameNode() throws IOException {
         try (StateDirectory held = StateDirectory.hold(directory, "node 3")) {
             assertThatThrownBy(() -> StateDirectory.hold(held.path(), "node 3"))
-                    .hasMessage("another agent runs for node 3 (pid "
+                    .hasMessage("Another agent is already running for node 3 (pid "
                             + ProcessHandle.current().pid() + ")");
         }
         StateDirectory.hold(directory, "node 3").close();

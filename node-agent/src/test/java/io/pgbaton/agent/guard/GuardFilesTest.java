@@ -73,8 +73,8 @@ class GuardFilesTest {
     void failsIfGuardIsNotRunning() {
         assertThatThrownBy(() -> Guard.requireBeside(state, Path.of("/data"), PROGRAMS))
                 .isInstanceOf(ConfigProblem.class)
-                .hasMessage("guard is on, and no guard runs for " + state
-                        + ": start bin/pgbaton-agent, which brings it, or set guard = off");
+                .hasMessage("guard is on, but no guard is running for " + state
+                        + ". Start the agent with bin/pgbaton-agent, which starts the guard, or set guard = off.");
     }
 
     @Test
@@ -84,7 +84,7 @@ class GuardFilesTest {
                 state.resolve("guard.pid"),
                 "pid=" + ProcessHandle.current().pid() + "\nstart=1\ndata_directory=/data\n");
         assertThatThrownBy(() -> Guard.requireBeside(state, Path.of("/data"), PROGRAMS))
-                .hasMessageContaining("no guard runs");
+                .hasMessageContaining("no guard is running");
     }
 
     @Test
@@ -93,7 +93,7 @@ class GuardFilesTest {
             guard.start("dash");
             assertThatThrownBy(() -> Guard.requireBeside(guard.state(), Path.of("/elsewhere"), PROGRAMS))
                     .isInstanceOf(ConfigProblem.class)
-                    .hasMessageContaining(guard.data() + " and data_directory is /elsewhere");
+                    .hasMessageContaining(guard.data() + ", but data_directory is /elsewhere");
         }
     }
 }

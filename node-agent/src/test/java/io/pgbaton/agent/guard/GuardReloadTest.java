@@ -53,8 +53,8 @@ class GuardReloadTest {
         Files.delete(unready);
 
         assertThat(guard.awaitAgentOtherThan(old)).isEqualTo(next);
-        guard.awaitLogged("starts over");
-        guard.awaitLogged("goes on with the agent that runs (pid " + next.pid() + ")");
+        guard.awaitLogged("Restarting the guard");
+        guard.awaitLogged("Supervising the running agent (pid " + next.pid() + ")");
         guard.awaitPolls(2);
         assertThat(guard.pid()).isEqualTo(pid);
         assertThat(old.isAlive()).isFalse();
@@ -130,7 +130,7 @@ class GuardReloadTest {
 
         Signal.HUP.sendTo(guard.pid());
 
-        await().atMost(PATIENCE).until(() -> guard.logged().split("takes over from", -1).length == 3);
+        await().atMost(PATIENCE).until(() -> guard.logged().split("is taking over from", -1).length == 3);
         guard.lease(7, 500, 0);
         guard.awaitFenced(7);
     }
@@ -146,7 +146,7 @@ class GuardReloadTest {
         Signal.HUP.sendTo(guard.pid());
 
         await("the guard to exit").atMost(PATIENCE).until(() -> guard.process().isEmpty());
-        assertThat(guard.logged()).contains("starts over");
+        assertThat(guard.logged()).contains("Restarting the guard");
         assertThat(guard.fed()).endsWith("V");
         assertThat(old.isAlive()).isFalse();
         assertThat(guard.agent()).isEmpty();
@@ -176,7 +176,7 @@ class GuardReloadTest {
 
         guard.awaitAgentOtherThan(old);
         guard.awaitLogged("next version");
-        guard.awaitLogged("starts over");
+        guard.awaitLogged("Restarting the guard");
         assertThat(guard.pid()).isEqualTo(pid);
     }
 
@@ -188,15 +188,15 @@ class GuardReloadTest {
 
         Files.writeString(guard.configuration(), "include 'gone.conf'\n", StandardOpenOption.APPEND);
         Signal.HUP.sendTo(guard.pid());
-        guard.awaitLogged("not reloaded: " + guard.configuration() + " is not as it should be");
+        guard.awaitLogged("Failed to reload: " + guard.configuration() + " is invalid");
 
         Files.writeString(guard.configuration(), good.replace("state_directory=", "state_directory=/other"));
         Signal.HUP.sendTo(guard.pid());
-        guard.awaitLogged("not reloaded: cluster, node_id, data_directory, state_directory");
+        guard.awaitLogged("Failed to reload: changing cluster, node_id, data_directory, state_directory");
 
         Files.writeString(guard.configuration(), good + "guard = off\n");
         Signal.HUP.sendTo(guard.pid());
-        await().atMost(PATIENCE).until(() -> guard.logged().split("take a stop and a start", -1).length == 3);
+        await().atMost(PATIENCE).until(() -> guard.logged().split("requires a restart", -1).length == 3);
 
         // the agent's own parser is stricter
         Files.writeString(guard.configuration(), good);
@@ -207,7 +207,7 @@ class GuardReloadTest {
         guard.awaitPolls(3);
 
         assertThat(guard.agent()).contains(agent);
-        assertThat(guard.logged()).doesNotContain("takes over", "starts over", "is gone");
+        assertThat(guard.logged()).doesNotContain("taking over", "Restarting the guard", ") exited");
     }
 
     @Test
@@ -217,10 +217,10 @@ class GuardReloadTest {
         Signal.HUP.sendTo(guard.pid());
         ProcessId next = guard.awaitNextAgent();
         Signal.KILL.sendTo(next.pid());
-        guard.awaitLogged("not reloaded: the new agent (pid " + next.pid() + ") is gone");
+        guard.awaitLogged("Failed to reload: the new agent (pid " + next.pid() + ") exited");
         guard.awaitPolls(3);
         assertThat(guard.agent()).contains(agent);
-        assertThat(guard.logged()).doesNotContain("starts over");
+        assertThat(guard.logged()).doesNotContain("Restarting the guard");
     }
 
     @Test
@@ -230,10 +230,10 @@ class GuardReloadTest {
         Signal.HUP.sendTo(guard.pid());
         ProcessId second = guard.awaitNextAgent();
         Signal.KILL.sendTo(first.pid());
-        guard.awaitLogged("the agent (pid " + second.pid() + ") takes over from pid " + first.pid());
+        guard.awaitLogged("The new agent (pid " + second.pid() + ") is taking over from pid " + first.pid());
         Files.delete(unready);
         assertThat(guard.awaitAgentOtherThan(first)).isEqualTo(second);
-        guard.awaitLogged("starts over");
+        guard.awaitLogged("Restarting the guard");
 
         Signal.STOP.sendTo(second.pid());
         Signal.HUP.sendTo(guard.pid());
@@ -285,7 +285,7 @@ class GuardReloadTest {
         }
         Signal.HUP.sendTo(guard.pid());
         guard.awaitAgentOtherThan(agent);
-        guard.awaitLogged(part + " is not a program");
+        guard.awaitLogged(part + " is not a valid shell script");
         guard.lease(7, 500, 0);
         guard.awaitFenced(7);
     }

@@ -128,7 +128,7 @@ class GuardTest {
         assertThat(second.waitFor(60, TimeUnit.SECONDS)).isTrue();
         assertThat(second.exitValue()).isEqualTo(1);
         assertThat(guard.logged().substring((int) before))
-                .isEqualTo("pgbaton-guard: another guard runs for state_directory " + guard.state() + " (pid "
+                .isEqualTo("pgbaton-guard: another guard is already running for state_directory " + guard.state() + " (pid "
                         + guard.pid() + ")\n");
     }
 
@@ -138,7 +138,7 @@ class GuardTest {
         Process only = guard.launch("dash");
         assertThat(only.waitFor(60, TimeUnit.SECONDS)).isTrue();
         assertThat(only.exitValue()).isEqualTo(1);
-        assertThat(guard.logged()).contains("stand-in: refused").doesNotContain("started again");
+        assertThat(guard.logged()).contains("stand-in: refused").doesNotContain("restarting it");
         assertThat(guard.fed()).endsWith("V");
     }
 
@@ -153,7 +153,7 @@ class GuardTest {
                 .untilAsserted(() -> assertThat(guard.state().resolve("facts"))
                         .content()
                         .matches(
-                                "\\S+ 7 gave up term 7: its lease ended \\d+ ms ago, .*; no postmaster was running\n"));
+                                "\\S+ 7 gave up term 7: the lease expired \\d+ ms ago, .*; no postmaster was running\n"));
         // the fenced term never decreases
         guard.lease(5, 1_000, 0);
         await().atMost(PATIENCE).until(() -> !Files.exists(guard.state().resolve("lease")));
@@ -205,7 +205,7 @@ class GuardTest {
         guard.leaseFile("boot=x\nterm=");
         guard.awaitPolls(3);
         assertThat(guard.state().resolve("fenced")).doesNotExist();
-        assertThat(guard.logged()).containsOnlyOnce("is not a lease of " + guard.data());
+        assertThat(guard.logged()).containsOnlyOnce("not a valid lease for " + guard.data());
         assertThat(Files.readString(guard.state().resolve("lease"))).isEqualTo("boot=x\nterm=");
     }
 
@@ -229,7 +229,7 @@ class GuardTest {
         guard.lease(2, 400, 0);
         guard.awaitFenced(2);
         guard.awaitAgentOtherThan(agent);
-        assertThat(guard.logged()).contains("has not moved for 10000 ms");
+        assertThat(guard.logged()).contains("unresponsive for 10000 ms");
     }
 
     @Test

@@ -154,7 +154,7 @@ class GuardedServerTest {
 
         Guard.requireBeside(guard.state(), guard.data(), PROGRAMS).arm();
         soon("the server to exit").until(() -> SERVER.processes().all().isEmpty());
-        soon("the line").until(() -> guard.logged().contains("writable without a lease"));
+        soon("the log message").until(() -> guard.logged().contains("writable without a lease"));
         startServer();
         assertThat(SERVER.query("SELECT pg_is_in_recovery()")).isEqualTo("t");
         guard.awaitPolls(4);
@@ -211,7 +211,7 @@ class GuardedServerTest {
         StartRequest stale = new StartRequest(
                 1, TestGuard.bootId(), TestGuard.uptimeMillis() - 1, Map.of(), List.of("touch", trace.toString()));
         Files.writeString(guard.state().resolve("start.request"), stale.written());
-        soon("the refusal").until(() -> guard.logged().contains("start request 1 is out of date"));
+        soon("the refusal").until(() -> guard.logged().contains("start request 1 because it is out of date"));
         guard.awaitPolls(2);
         assertThat(trace).doesNotExist();
     }

@@ -78,7 +78,7 @@ class CertifiedPeersTest {
                 .isEqualTo(200);
         assertThat(ServedNode.post(first, node().peers(GrantMessage.PATH), recorded)
                         .body())
-                .contains("was heard before");
+                .contains("is a replay");
         assertThat(ServedNode.post(first, node().peers(GrantMessage.PATH), "x".repeat(5_000))
                         .statusCode())
                 .isEqualTo(413);
@@ -203,7 +203,7 @@ class CertifiedPeersTest {
                 .isEqualTo(200);
         assertThatThrownBy(() -> http.open(new PeerHttp.Page(new NodeId(3), page), BOUND, BOUND)
                         .getResponseCode())
-                .hasMessageContaining("pgbaton://prod/node/orders/3 is meant");
+                .hasMessageContaining("expected pgbaton://prod/node/orders/3");
     }
 
     @Test

@@ -73,7 +73,7 @@ class CommandLineOverTlsTest {
         // the request is authorized, but the agent has no view yet
         assertThatThrownBy(() -> agentAt(node().front(""), Optional.of(alice)).reach())
                 .isInstanceOfSatisfying(
-                        CommandFailed.class, failed -> assertThat(failed.line()).contains("has read no view of"));
+                        CommandFailed.class, failed -> assertThat(failed.line()).contains("has no view of"));
     }
 
     @Test
@@ -89,7 +89,7 @@ class CommandLineOverTlsTest {
         assertThatThrownBy(() -> agentAt(node().front(""), Optional.empty()).node())
                 .isInstanceOfSatisfying(
                         CommandFailed.class,
-                        failed -> assertThat(failed.line()).contains("its certificate does not count here"));
+                        failed -> assertThat(failed.line()).contains("its certificate is not trusted"));
     }
 
     /// `daemon start`, `daemon stop` and `adopt --undo` connect to http_listen, which is not a name in the

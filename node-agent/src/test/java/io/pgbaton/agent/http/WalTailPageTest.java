@@ -41,7 +41,7 @@ class WalTailPageTest {
         Files.createDirectory(wal.resolve("000000010000000000000001"));
         HttpResponse<byte[]> broken = answer(files);
         assertThat(broken.statusCode()).isEqualTo(500);
-        assertThat(new String(broken.body(), StandardCharsets.UTF_8)).contains("log cannot be read");
+        assertThat(new String(broken.body(), StandardCharsets.UTF_8)).contains("cannot read this node's WAL");
     }
 
     private static HttpResponse<byte[]> answer(WalFiles files) throws Exception {

@@ -32,7 +32,7 @@ class OverruleRulesTest {
     void overridesAndReportsUnsafeStandbySettings(String name, String value, String instead) {
         assertThat(of(ELECTABLE, Map.of(name, value))).singleElement().satisfies(one -> {
             assertThat(one.set()).isEqualTo(instead);
-            assertThat(one.words()).startsWith(name + " = '" + value + "' was left");
+            assertThat(one.words()).startsWith(name + " = '" + value + "' in the PostgreSQL configuration is overridden");
         });
     }
 

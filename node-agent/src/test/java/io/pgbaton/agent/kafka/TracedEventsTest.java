@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 class TracedEventsTest {
 
-    private static final Events.Said SAID = Events.Said.well("primary under term 2", Map.of("millis", "40"));
+    private static final Events.Said SAID = Events.Said.well("Primary in term 2", Map.of("millis", "40"));
 
     private static ClusterView view(Traceparent trace) {
         return new ClusterView(

@@ -110,7 +110,7 @@ class TargetLayoutTest {
         assertThat(DiskSpace.lacking(Map.of(data, 1L << 20))).isEmpty();
         assertThat(DiskSpace.lacking(Map.of(data.resolve("not/there/yet"), 1L << 60))
                         .orElseThrow())
-                .startsWith("a copy needs 1099511627841 MB at " + data + " beside what is there, and ")
+                .startsWith("the clone needs 1099511627841 MB at " + data + " in addition to the existing data, but only ")
                 .contains("pgbaton standby clone");
     }
 

@@ -29,11 +29,11 @@ class LeaseAfterRestartTest {
 
     @Test
     void l7FencesWithoutValidLease() {
-        assertFenced(restart(AT_SEVEN, WRITTEN.text(), "b1", 14_000), 7, "ran out 0 ms before");
-        assertFenced(restart(AT_SEVEN, WRITTEN.text(), "b2", 12_000), 7, "host was started again");
-        assertFenced(restart(Standing.NEW.adopt(new Term(8), 4), WRITTEN.text(), "b1", 12_000), 8, "under term 8");
-        assertFenced(restart(Standing.NEW.adopt(new Term(6), 4), WRITTEN.text(), "b1", 12_000), 7, "under term 6");
-        assertFenced(restart(AT_SEVEN.fence(new Term(7)), WRITTEN.text(), "b1", 12_000), 7, "gave up term 7");
+        assertFenced(restart(AT_SEVEN, WRITTEN.text(), "b1", 14_000), 7, "expired 0 ms before");
+        assertFenced(restart(AT_SEVEN, WRITTEN.text(), "b2", 12_000), 7, "host has rebooted");
+        assertFenced(restart(Standing.NEW.adopt(new Term(8), 4), WRITTEN.text(), "b1", 12_000), 8, "is in term 8");
+        assertFenced(restart(Standing.NEW.adopt(new Term(6), 4), WRITTEN.text(), "b1", 12_000), 7, "is in term 6");
+        assertFenced(restart(AT_SEVEN.fence(new Term(7)), WRITTEN.text(), "b1", 12_000), 7, "fenced up to term 7");
         assertFenced(restart(AT_SEVEN, "boot=b1\nterm=7\n", "b1", 12_000), 7, "cannot be read");
         assertFenced(restart(AT_SEVEN, "", "b1", 12_000), 7, "cannot be read");
     }

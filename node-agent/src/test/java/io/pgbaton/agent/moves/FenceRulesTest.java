@@ -19,7 +19,7 @@ class FenceRulesTest {
                         .steady(5, 2)
                         .is(ServerState.CRASHED, Role.PRIMARY)
                         .next())
-                .isEqualTo(new Move.Fence(new Term(5), Move.How.AT_ONCE, "the server is gone"));
+                .isEqualTo(new Move.Fence(new Term(5), Move.How.AT_ONCE, "PostgreSQL is down"));
     }
 
     /// An agent that never saw its server running cannot know that it has stopped.
@@ -27,7 +27,7 @@ class FenceRulesTest {
     void fencesPrimaryWithMissingDataOnlyIfSeenRunning() {
         Situations steady = Situations.atTerm(5).steady(5, 2).leased(5, 2_000);
         assertThat(steady.is(ServerState.NO_DATA, Role.PRIMARY).next())
-                .isEqualTo(new Move.Fence(new Term(5), Move.How.AT_ONCE, "the server is gone"));
+                .isEqualTo(new Move.Fence(new Term(5), Move.How.AT_ONCE, "PostgreSQL is down"));
         MoveSituation.Server unseen =
                 new MoveSituation.Server(ServerState.NO_DATA, null, null, MoveSituation.Upstream.NONE);
         assertThat(steady.server(unseen).next()).isInstanceOf(Move.Stay.class);
@@ -90,7 +90,7 @@ class FenceRulesTest {
         Situations given = Situations.atTerm(5).reaffirmed(6);
         assertThat(given.is(ServerState.RUNNING, Role.STANDBY).next()).isNotInstanceOf(Move.Fence.class);
         Situations electing = given.elected(7);
-        Move.Fence fence = new Move.Fence(new Term(6), Move.How.AT_ONCE, "the server came back as a standby");
+        Move.Fence fence = new Move.Fence(new Term(6), Move.How.AT_ONCE, "PostgreSQL restarted as a standby");
         assertThat(electing.is(ServerState.RUNNING, Role.STANDBY).next()).isEqualTo(fence);
         assertThat(electing.leased(5, 2_000)
                         .is(ServerState.RUNNING, Role.STANDBY)
@@ -118,7 +118,7 @@ class FenceRulesTest {
     @Test
     void l3FencesOnLeaseExpiryInAnyServerState() {
         Situations due = Situations.atTerm(5).steady(5, 2).leased(5, Situations.RULES.actBefore());
-        Move.Fence fence = new Move.Fence(new Term(5), Move.How.FAST, "the lease of term 5 ran out");
+        Move.Fence fence = new Move.Fence(new Term(5), Move.How.FAST, "the lease of term 5 expired");
         assertThat(due.is(ServerState.RUNNING, Role.PRIMARY).next()).isEqualTo(fence);
         assertThat(due.is(ServerState.RUNNING, Role.STANDBY).next()).isEqualTo(fence);
         assertThat(due.is(ServerState.HUNG, Role.PRIMARY).next()).isEqualTo(fence);
@@ -133,14 +133,14 @@ class FenceRulesTest {
         assertThat(due.leased(5, Situations.RULES.killBefore())
                         .is(ServerState.RUNNING, Role.PRIMARY)
                         .next())
-                .isEqualTo(new Move.Fence(new Term(5), Move.How.AT_ONCE, "the lease of term 5 ran out"));
+                .isEqualTo(new Move.Fence(new Term(5), Move.How.AT_ONCE, "the lease of term 5 expired"));
     }
 
     @Test
     void l3FencesWritableServerWithoutLease() {
         Situations writable = Situations.atTerm(5).steady(5, 2).is(ServerState.RUNNING, Role.PRIMARY);
         assertThat(writable.next())
-                .isEqualTo(new Move.Fence(new Term(5), Move.How.AT_ONCE, "the server is writable and holds no lease"));
+                .isEqualTo(new Move.Fence(new Term(5), Move.How.AT_ONCE, "the server is writable without a lease"));
     }
 
     @Test

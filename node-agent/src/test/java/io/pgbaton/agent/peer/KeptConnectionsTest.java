@@ -70,7 +70,7 @@ class KeptConnectionsTest {
             assertThat(connections).as("a connectivity check opens a new connection").hasValueGreaterThan(1);
 
             assertThatThrownBy(() -> http.get(new PeerHttp.Page(new NodeId(2), URI.create("http:" + place)), PATIENCE))
-                    .hasMessageContaining("it speaks no TLS");
+                    .hasMessageContaining("the peer does not use TLS");
         }
     }
 

@@ -27,9 +27,9 @@ class ServerLogTest {
                 LOG:  redirecting log output to logging collector process
                 HINT:  Future log output will appear in directory "log".
                 """);
-        assertThat(place(given)).isEqualTo("/data/log, its newest file");
+        assertThat(place(given)).isEqualTo("the newest file in /data/log");
         Files.writeString(given, "HINT:  Future log output will appear in directory \"/var/log/pg\".\n");
-        assertThat(place(given)).isEqualTo("/var/log/pg, its newest file");
+        assertThat(place(given)).isEqualTo("the newest file in /var/log/pg");
     }
 
     @Test

@@ -36,7 +36,7 @@ class StandbyMinimumsTest {
 
             assertThat(minimums.options()).isEqualTo("-c max_connections=100");
             assertThat(minimums.above(Map.of("max_connections", 100, "max_worker_processes", 7)))
-                    .contains("max_worker_processes is 7 here, and 8 on its primary");
+                    .contains("max_worker_processes is 7 on this standby but 8 on its primary");
             assertThat(minimums.above(Map.of("max_connections", 100))).isEmpty();
         }
     }

@@ -63,7 +63,7 @@ class BlockedReplayTest {
             assertThat(cluster.awaitEvent(2, EventKind.STANDBY_PROMOTE)
                             .outcome()
                             .details())
-                    .contains("1 sessions that held up replay were ended");
+                    .contains("terminated 1 sessions that blocked replay");
         }
     }
 
@@ -95,7 +95,7 @@ class BlockedReplayTest {
                 first.server.execute("ALTER TABLE t ADD COLUMN m integer");
                 first.server.execute("INSERT INTO t VALUES (2001, 1)");
                 Heartbeat told = cluster.await(2, beat -> blocked(beat) != null);
-                assertThat(blocked(told)).isEqualTo("a session holds a lock that it needs (pid " + holder + ")");
+                assertThat(blocked(told)).isEqualTo("a session holds a lock that replay needs (pid " + holder + ")");
                 first.server.killPostmaster();
                 cluster.await(1, beat -> beat.releases(new Term(1)));
 
@@ -106,7 +106,7 @@ class BlockedReplayTest {
             assertThat(cluster.awaitEvent(2, EventKind.STANDBY_PROMOTE)
                             .outcome()
                             .details())
-                    .contains("1 sessions that held up replay were ended");
+                    .contains("terminated 1 sessions that blocked replay");
             assertThat(cluster.events(2, EventKind.PROMOTE_ERROR)).isEmpty();
         }
     }

@@ -47,9 +47,9 @@ class CascadeTest {
                     .atMost(BOUND)
                     .until(() -> third.server.query("SELECT count(*) FROM t").equals("2"));
             assertThat(cluster.awaitEvent(3, EventKind.NODE_REJOIN).outcome().details())
-                    .startsWith("standby of n1 again, n2 has no longer the log from ")
-                    .endsWith(": it catches up there first");
-            assertThat(third.log()).doesNotContain("cloned anew");
+                    .startsWith("Rejoined as a standby of n1, n2 has already removed the WAL from ")
+                    .endsWith("; catching up from the primary first");
+            assertThat(third.log()).doesNotContain("Cloning this node again", "cloned again");
         }
     }
 

@@ -105,6 +105,6 @@ class CertifiedClusterTest {
         }
         assertThat(cluster.last(1).beat().boot()).isEqualTo(boot);
         assertThat(cluster.last(1).servesAs(Role.PRIMARY)).isTrue();
-        assertThat(node.log()).doesNotContain("does not grant the lease");
+        assertThat(node.log()).doesNotContain("Failed to obtain a lease grant");
     }
 }

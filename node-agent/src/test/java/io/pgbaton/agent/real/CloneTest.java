@@ -53,7 +53,7 @@ class CloneTest {
             node.startAgent();
             cluster.await(2, TestCluster::streams);
             assertThat(first.isAlive()).isFalse();
-            assertThat(node.log()).contains("half a copy, left by an earlier agent, is removed");
+            assertThat(node.log()).contains("Removed a partial copy left by a previous agent process");
             assertThat(copy).doesNotExist();
             assertThat(node.server.query("SELECT pg_is_in_recovery()")).isEqualTo("t");
         }
@@ -71,7 +71,7 @@ class CloneTest {
 
             Heartbeat beat = cluster.await(2, TestCluster::streams);
             assertThat(beat.server().copying()).isNull();
-            assertThat(node.log()).contains("clone failed: pg_basebackup: ");
+            assertThat(node.log()).contains("Failed to clone from node 1, will retry: pg_basebackup: ");
             assertThat(copy).doesNotExist();
         }
     }
@@ -177,7 +177,7 @@ class CloneTest {
 
             await("the failure")
                     .atMost(Duration.ofSeconds(60))
-                    .until(() -> node.log().contains("pg_hba.conf cannot be written"));
+                    .until(() -> node.log().contains("cannot write " + etc.resolve("pg_hba.conf")));
             await("no copy")
                     .atMost(Duration.ofSeconds(60))
                     .until(() -> !Files.exists(node.server.dataDirectory().resolveSibling("data.pgbaton-clone")));
@@ -204,7 +204,7 @@ class CloneTest {
                     beat -> runsAlone(beat)
                             && beat.beat().sequence() > apart.beat().sequence() + LONG_APART);
 
-            assertThat(node.log()).doesNotContain("not attached within");
+            assertThat(node.log()).doesNotContain("streaming did not start within");
             assertThat(node.server.query("SELECT count(*) FROM t")).isEqualTo("1");
             node.server.execute("ALTER SYSTEM SET recovery_min_apply_delay = 0");
             node.server.execute("SELECT pg_reload_conf()");

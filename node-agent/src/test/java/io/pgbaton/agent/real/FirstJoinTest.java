@@ -34,7 +34,7 @@ class FirstJoinTest {
             cluster.change(1, 1, new Phase.Steady());
 
             assertThat(cluster.awaitEvent(2, EventKind.STANDBY_FOLLOW).outcome().details())
-                    .isEqualTo("streams from n1");
+                    .isEqualTo("Streaming from n1");
             assertThat(cluster.events(2, EventKind.FAILOVER_FOLLOW)).isEmpty();
             cluster.await(2, TestCluster::streams);
         }

@@ -43,7 +43,7 @@ class ForeignStateTest {
         ExternalCommand.Ended ended =
                 ExternalCommand.tryToRun(Duration.ofMinutes(1), user.command(AgentProgram.commandLine(file)));
 
-        assertThat(ended.output()).contains("pgbaton-agent: state_directory " + state + " is another user's");
+        assertThat(ended.output()).contains("pgbaton-agent: state_directory " + state + " belongs to another user");
         assertThat(ended.status()).isEqualTo(1);
     }
 

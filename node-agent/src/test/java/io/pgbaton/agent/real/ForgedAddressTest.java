@@ -42,7 +42,7 @@ class ForgedAddressTest {
             forge(cluster, 1, "host=127.0.0.1 port=" + server.port() + " options='\\'\nfsync = off\n#' user=evil");
             await().atMost(BOUND).until(() -> server.asked() > 0);
             forge(cluster, 2, "host=127.0.0.1 port=abc");
-            await().atMost(BOUND).until(() -> standby.log().contains("has no usable host and port"));
+            await().atMost(BOUND).until(() -> standby.log().contains("has no valid host and port"));
             long heard = cluster.last(2).beat().sequence();
 
             cluster.await(2, beat -> beat.beat().sequence() > heard + 3);

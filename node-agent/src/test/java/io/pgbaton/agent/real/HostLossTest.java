@@ -43,7 +43,7 @@ class HostLossTest {
             follows(cluster, 3, 2);
             assertThat(second.server.query("SELECT count(*) >= " + one.acknowledged() + " FROM t"))
                     .isEqualTo("t");
-            assertThat(third.log()).doesNotContain("rejoin node");
+            assertThat(third.log()).doesNotContain("Rejoining as a standby of node", "rejoin node");
 
             // the old primary has rejoined, and the host of the new primary fails
             follows(cluster, 1, 2);
@@ -56,7 +56,7 @@ class HostLossTest {
             int other = candidate == 1 ? 3 : 1;
             cluster.promote(candidate, null);
             follows(cluster, other, 3);
-            assertThat(third.log()).doesNotContain("rejoin node");
+            assertThat(third.log()).doesNotContain("Rejoining as a standby of node", "rejoin node");
             assertThat(cluster.events(3, EventKind.NODE_REJOIN)).isEmpty();
 
             second.startAgent();
@@ -86,7 +86,7 @@ class HostLossTest {
             follows(cluster, 1, 2);
             ClusterEvent.Outcome rejoin =
                     cluster.awaitEvent(1, EventKind.NODE_REJOIN).outcome();
-            assertThat(rejoin.details()).contains("cloned anew").contains("wal_log_hints");
+            assertThat(rejoin.details()).contains("cloned again").contains("wal_log_hints");
             assertThat(Long.parseLong(rejoin.data().get("discarded_transactions")))
                     .isGreaterThanOrEqualTo(100);
         }
@@ -182,7 +182,7 @@ class HostLossTest {
             follows(cluster, 2, 3);
             ClusterEvent.Outcome back =
                     cluster.awaitEvent(2, EventKind.NODE_REJOIN).outcome();
-            assertThat(back.details()).contains("cloned anew: timeline " + taken + " was opened under term 2 here");
+            assertThat(back.details()).contains("cloned again: timeline " + taken + " was created in term 2 on this node");
             assertThat(back.data()).containsEntry("reason", Reason.TIMELINE_TAKEN.name());
             assertThat(second.server.query("SELECT string_agg(n::text, ',') FROM t"))
                     .isEqualTo("2");

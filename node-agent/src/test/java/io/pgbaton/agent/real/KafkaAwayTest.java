@@ -36,7 +36,7 @@ class KafkaAwayTest {
             await().atMost(Duration.ofSeconds(60))
                     .until(() -> peerDeadline(Files.readString(lease)) > peerDeadline(before) + 13_000);
             first.server.execute("CREATE TABLE t AS SELECT 1 AS n");
-            assertThat(first.log()).contains("the lease of term 1 goes on").doesNotContain("fence up to term 1");
+            assertThat(first.log()).contains("Resuming the lease of term 1").doesNotContain("Fencing this node up to term 1");
         }
     }
 
@@ -56,14 +56,14 @@ class KafkaAwayTest {
             broker.kill();
             TestNode early = cluster.node(2, "peer_listen = '0.0.0.0:" + FreePort.next() + "'", "insecure = yes");
             early.startAgent();
-            await().atMost(Duration.ofSeconds(60)).until(() -> early.log().contains("waiting for Kafka at "));
+            await().atMost(Duration.ofSeconds(60)).until(() -> early.log().contains("Waiting for Kafka at "));
             broker.start();
 
             TestNode first = cluster.primary(1);
             broker.kill();
             first.server.execute("CREATE TABLE t AS SELECT 1 AS n");
             first.server.killPostmaster();
-            await().atMost(Duration.ofSeconds(60)).until(() -> first.log().contains("fence up to term 1"));
+            await().atMost(Duration.ofSeconds(60)).until(() -> first.log().contains("Fencing this node up to term 1"));
             broker.start();
 
             cluster.await(1, beat -> beat.releases(new Term(1)) && beat.servesAs(Role.STANDBY));
@@ -73,7 +73,7 @@ class KafkaAwayTest {
             assertThat(cluster.awaitEvent(2, EventKind.CONFIG_INSECURE)
                             .outcome()
                             .details())
-                    .startsWith("this agent listens on 0.0.0.0:");
+                    .startsWith("This agent listens on 0.0.0.0:");
         }
     }
 }

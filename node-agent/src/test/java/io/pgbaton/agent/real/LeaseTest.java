@@ -60,13 +60,13 @@ class LeaseTest {
         });
         assertThat(first.get("/primary").statusCode()).isEqualTo(200);
         assertThat(first.get("/api/v1/node").body()).containsPattern("\"held\":true,\"busMillis\":0,");
-        assertThat(first.log()).contains("the bus route of the lease of term 1 is lost");
+        assertThat(first.log()).contains("Lost the Kafka route for renewing the lease of term 1");
     }
 
     private static void withKafkaBackTheBusRouteBeginsByAClaim(KafkaBroker broker, TestNode first) {
         broker.start();
         awaitPage(first, "\"busMillis\":[1-9]");
-        await().atMost(BOUND).until(() -> first.log().contains("the bus route of the lease of term 1 holds"));
+        await().atMost(BOUND).until(() -> first.log().contains("The Kafka route for renewing the lease of term 1 is available"));
     }
 
     /// Rule L3.
@@ -81,7 +81,7 @@ class LeaseTest {
                 .ignoreExceptions()
                 .until(() -> first.server.processes().all().isEmpty());
         assertThat(Duration.ofNanos(System.nanoTime() - cut)).isLessThan(LEASE);
-        await().atMost(BOUND).until(() -> first.log().contains("the lease of term 1 runs out in "));
+        await().atMost(BOUND).until(() -> first.log().contains("the lease of term 1 expires in "));
         await().atMost(BOUND).until(() -> first.get("/primary").statusCode() == 503);
         await().atMost(BOUND).until(() -> Files.notExists(first.stateDirectory().resolve("lease")));
         await().atMost(BOUND)
@@ -95,14 +95,14 @@ class LeaseTest {
         cluster.await(1, beat -> beat.releases(new Term(1)) && beat.servesAs(Role.STANDBY));
         cluster.decide(new Decision.Promote(cluster.id, cluster.version(), new Term(1), first.id, null));
         cluster.sendUnknown();
-        await().atMost(BOUND).until(() -> first.log().contains("unknown kind \"teleport\""));
+        await().atMost(BOUND).until(() -> first.log().contains("unknown type \"teleport\""));
         await().atMost(BOUND)
                 .during(Duration.ofSeconds(1))
                 .until(() -> first.server.query("SELECT pg_is_in_recovery()").equals("t"));
         cluster.awaitEvent(1, EventKind.NODE_FENCED);
         assertThat(cluster.events(1, EventKind.NODE_FENCED))
                 .singleElement()
-                .satisfies(event -> assertThat(event.outcome().details()).contains("the lease of term 1 ran out"));
+                .satisfies(event -> assertThat(event.outcome().details()).contains("the lease of term 1 expired"));
     }
 
     @Test

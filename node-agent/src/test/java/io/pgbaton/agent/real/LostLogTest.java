@@ -51,7 +51,7 @@ class LostLogTest {
             ViewOffer offer = cluster.offers().getFirst();
             assertThat(offer.leaseHeld()).isTrue();
             assertThat(offer.view()).contains("\"standalone\":true");
-            assertThat(primary.log()).doesNotContain("fence up to term 1");
+            assertThat(primary.log()).doesNotContain("Fencing this node up to term 1");
         }
     }
 
@@ -64,7 +64,7 @@ class LostLogTest {
             await().atMost(TIMEOUT).until(() -> primary.log().contains("Topic pgbaton.decisions has ID"));
             broker.kill();
             Folders.delete(folder);
-            await().atMost(TIMEOUT).until(() -> primary.log().contains("heartbeats are not acknowledged"));
+            await().atMost(TIMEOUT).until(() -> primary.log().contains("Failed to send heartbeats"));
 
             // the new log is filled on another port, where the agent cannot see it
             KafkaBroker hidden = new KafkaBroker(BrokerSettings.single(folder, FreePort.next(), FreePort.next()));

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 @RealKafka
 class LowSettingsTest {
 
-    private static final String TOO_LOW = "max_connections is 100 here, and 120 on its primary";
+    private static final String TOO_LOW = "max_connections is 100 on this standby but 120 on its primary";
 
     @Test
     void reportsStandbyWithLowSettingsAndRaisesThemForPromotion(KafkaBroker broker) {

@@ -39,7 +39,7 @@ class OperationTest {
 
     private static void secondAgentIsRefused(TestNode node) {
         assertThat(node.runSecondAgent()).isNotZero();
-        assertThat(node.log()).containsOnlyOnce("another agent runs for node 1 (pid ");
+        assertThat(node.log()).containsOnlyOnce("Another agent is already running for node 1 (pid ");
         assertThat(node.log()).doesNotContain("\tat ");
     }
 
@@ -56,7 +56,7 @@ class OperationTest {
 
     private static void unknownDecisionsAreLeftAlone(TestCluster cluster, TestNode node) {
         cluster.sendUnknown();
-        await().atMost(Duration.ofSeconds(30)).until(() -> node.log().contains("unknown kind \"teleport\""));
+        await().atMost(Duration.ofSeconds(30)).until(() -> node.log().contains("unknown type \"teleport\""));
         cluster.await(1, beat -> beat.servesAs(Role.PRIMARY));
     }
 

@@ -53,7 +53,7 @@ class OrdersTest {
             order(cluster, second, ServiceAction.RESTART, "r");
             await().atMost(BOUND)
                     .until(() -> cluster.events(2, EventKind.NODE_SERVICE).stream()
-                            .anyMatch(event -> event.outcome().details().contains("was restarted")));
+                            .anyMatch(event -> event.outcome().details().contains("server restarted")));
             cluster.await(2, TestCluster::streams);
             String restarted = started(second);
             assertThat(restarted).isNotEqualTo(before);
@@ -67,7 +67,7 @@ class OrdersTest {
             String primary = started(first);
             order(cluster, first, ServiceAction.RESTART, "p");
             assertThat(answers(cluster, 1, 1).getFirst().outcome().details())
-                    .contains("its server is no standby any more, and is not restarted");
+                    .contains("the server was not restarted because it is not a running standby");
             assertThat(started(first)).isEqualTo(primary);
         }
     }
@@ -79,14 +79,14 @@ class OrdersTest {
             TestNode second = cluster.standby(2);
 
             cluster.decide(new Decision.Stop(cluster.id, cluster.version(), TERM, second.id));
-            assertThat(answers(cluster, 2, 1).getFirst().outcome().details()).contains("is stopped, and stays so");
+            assertThat(answers(cluster, 2, 1).getFirst().outcome().details()).contains("server stopped until an operator starts it");
             second.killAgent();
             second.startAgent();
             cluster.firstOfRun(2);
             cluster.await(2, beat -> beat.server().state() == ServerState.STOPPED);
 
             cluster.decide(new Decision.Start(cluster.id, cluster.version(), TERM, second.id));
-            assertThat(answers(cluster, 2, 2).getLast().outcome().details()).contains("its server runs again");
+            assertThat(answers(cluster, 2, 2).getLast().outcome().details()).contains("server started");
             cluster.await(2, TestCluster::streams);
         }
     }
@@ -113,7 +113,7 @@ class OrdersTest {
             } finally {
                 Signal.CONT.sendTo(checkpointer);
             }
-            await().atMost(BOUND).until(() -> first.log().contains("no longer asked to stop"));
+            await().atMost(BOUND).until(() -> first.log().contains("Not stopping PostgreSQL"));
             cluster.await(1, beat -> beat.standing().view() == cluster.version());
             assertThat(cluster.last(1).servesAs(Role.PRIMARY)).isTrue();
             assertThat(started(first)).isEqualTo(started);

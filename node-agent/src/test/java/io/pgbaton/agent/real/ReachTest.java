@@ -134,7 +134,7 @@ class ReachTest {
             HttpResponse<String> relayed = first.get("/api/v1/reach?of=3");
             assertThat(relayed.statusCode()).isEqualTo(502);
             assertThat(relayed.body())
-                    .contains("the agent of node 3 at " + witness.peerUrl() + " does not say what it reaches: "
+                    .contains("failed to get connectivity from the agent of node 3 at " + witness.peerUrl() + ": "
                             + "connection refused");
         });
     }

@@ -117,7 +117,7 @@ class RecloneTest {
                         .getLast()
                         .outcome()
                         .details())
-                .contains("cloned anew");
+                .contains("cloned again");
         cluster.await(number, TestCluster::streams);
     }
 

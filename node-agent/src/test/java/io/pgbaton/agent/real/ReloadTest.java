@@ -58,7 +58,7 @@ class ReloadTest {
             assertThat(node.postmasterPid()).isEqualTo(postmaster);
             assertThat(cluster.last(1).standing().fenced()).isEqualTo(Term.NONE);
             assertThat(cluster.events(1, EventKind.NODE_FENCED)).isEmpty();
-            assertThat(node.log()).doesNotContain("route of the lease of term 1 is lost");
+            assertThat(node.log()).doesNotContainPattern("Lost the .* route for renewing the lease of term 1");
         }
     }
 
@@ -80,7 +80,7 @@ class ReloadTest {
                 .until(() -> nextAgent(node), Optional::isPresent)
                 .orElseThrow()
                 .send(Signal.KILL);
-        await().atMost(BOUND).until(() -> node.log().contains("not reloaded: the new agent"));
+        await().atMost(BOUND).until(() -> node.log().contains("Failed to reload: the new agent"));
         assertThat(runOf(cluster)).isEqualTo(before);
     }
 

@@ -70,8 +70,8 @@ class RestoredCloneTest {
                     .doesNotExist();
             assertThat(cluster.awaitEvent(2, EventKind.STANDBY_CLONE).outcome().details())
                     .contains("of " + tool.program() + "'s")
-                    .contains("restored, to stream from n1");
-            assertThat(node.log()).contains("clone: ");
+                    .contains("Cloned from n1: restored backup ");
+            assertThat(node.log()).contains("Clone progress: ");
         }
     }
 
@@ -90,7 +90,7 @@ class RestoredCloneTest {
                     .until(() -> node.log()
                             .contains(tool.program() + " has no backup of "
                                     + (tool == Tool.BARMAN ? "server wrong" : "stanza wrong") + " to restore: "));
-            assertThat(node.log()).contains("; take one, or clone with --from pg_basebackup");
+            assertThat(node.log()).contains("; take a backup, or clone with --from pg_basebackup");
             assertThat(node.server.dataDirectory()).doesNotExist();
 
             clone(cluster, node, CloneOptions.NONE.by(Tool.PG_BASEBACKUP));
@@ -111,7 +111,7 @@ class RestoredCloneTest {
             TestNode node = cluster.node(2, backups.settings("orders"));
 
             ask(cluster, node, CloneOptions.NONE);
-            await("the reason").atMost(BOUND).until(() -> node.log().contains(" is of database system "));
+            await("the reason").atMost(BOUND).until(() -> node.log().contains(" has system identifier "));
             assertThat(node.server.dataDirectory()).doesNotExist();
             await("the partial copy to be removed")
                     .atMost(BOUND)
@@ -143,7 +143,7 @@ class RestoredCloneTest {
             node.startAgent();
             cluster.await(2, TestCluster::streams);
             assertThat(first).noneMatch(ProcessHandle::isAlive);
-            assertThat(node.log()).contains("half a copy, left by an earlier agent, is removed");
+            assertThat(node.log()).contains("Removed a partial copy left by a previous agent process");
             assertThat(copy).doesNotExist();
         }
     }

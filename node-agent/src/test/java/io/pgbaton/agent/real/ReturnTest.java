@@ -45,7 +45,7 @@ class ReturnTest {
         second.startAgent();
         awaitReturns(cluster, 2, 1);
         ClusterEvent told = cluster.events(2, EventKind.NODE_REJOIN).getLast();
-        assertThat(told.outcome().details()).contains("cloned anew", "has no longer the log from");
+        assertThat(told.outcome().details()).contains("cloned again", "has already removed the WAL from");
         awaitRows(second, "4");
     }
 
@@ -56,7 +56,7 @@ class ReturnTest {
         second.server.execute("SELECT pg_promote(wait => false)");
         awaitReturns(cluster, 2, 2);
         ClusterEvent told = cluster.events(2, EventKind.NODE_REJOIN).getLast();
-        assertThat(told.outcome().details()).contains("cloned anew", "before its first checkpoint on timeline");
+        assertThat(told.outcome().details()).contains("cloned again", "before its first checkpoint on timeline");
         first.server.execute("INSERT INTO t VALUES (3)");
         awaitRows(second, "5");
     }
@@ -75,7 +75,7 @@ class ReturnTest {
         cluster.promote(2, null);
         await("the wait")
                 .atMost(BOUND)
-                .until(() -> first.log().contains("on timeline 3 is not over, without which pg_rewind"));
+                .until(() -> first.log().contains("on timeline 3, which pg_rewind needs"));
         Signal.CONT.sendTo(checkpointer);
         awaitReturns(cluster, 1, 1);
         assertThat(cluster.events(1, EventKind.NODE_REJOIN).getLast().outcome().details())

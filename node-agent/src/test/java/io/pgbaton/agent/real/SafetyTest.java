@@ -65,7 +65,7 @@ class SafetyTest {
             first.server.execute("CREATE TABLE t (n int)");
             first.startAgent();
             // Rule L7: an agent that restarts within the lease resumes it.
-            await().atMost(BOUND).until(() -> first.log().contains("the lease of term 1 goes on"));
+            await().atMost(BOUND).until(() -> first.log().contains("Resuming the lease of term 1"));
             cluster.await(
                     1,
                     beat -> !beat.beat().boot().equals(killed)
@@ -179,7 +179,7 @@ class SafetyTest {
             TestNode first = cluster.primary(1);
             cluster.sendGarbage();
             cluster.standby(2);
-            assertThat(first.log()).containsOnlyOnce("ignored a malformed record at pgbaton.decisions-");
+            assertThat(first.log()).containsOnlyOnce("Ignored a malformed record at pgbaton.decisions-");
             assertThat(first.get("/primary").statusCode()).isEqualTo(200);
             assertThat(first.get("/replica").statusCode()).isEqualTo(503);
             assertThat(first.get("/wal?from=0/1").statusCode())

@@ -108,11 +108,11 @@ class SecuredKafkaTest {
         Path log = folder.resolve("plain.log");
         Process agent = start(Map.of(), log);
         try {
-            String why = " at " + kafka.bootstrapServers() + ": the port asks for TLS";
+            String why = " at " + kafka.bootstrapServers() + ": the port requires TLS";
             await().atMost(PATIENCE)
                     .until(() -> !agent.isAlive()
-                            || (Files.readString(log).contains("not acknowledged by Kafka" + why)
-                                    && Files.readString(log).contains("waiting for Kafka" + why)));
+                            || (Files.readString(log).contains("Failed to send heartbeats to Kafka" + why)
+                                    && Files.readString(log).contains("Waiting for Kafka" + why)));
 
             assertThat(agent.isAlive()).as(Files.readString(log)).isTrue();
         } finally {
@@ -128,7 +128,7 @@ class SecuredKafkaTest {
         try (TestBus bus = new TestBus(kafka.broker().bootstrapServers(), cluster)) {
             await().atMost(PATIENCE)
                     .until(() -> bus.last(new NodeId(3)).isPresent()
-                            && Files.readString(log).contains("the decision log is read to its end"));
+                            && Files.readString(log).contains("Caught up with the decision log"));
         } finally {
             agent.destroyForcibly();
         }
@@ -171,14 +171,14 @@ class SecuredKafkaTest {
     void reportsEachConnectionProblemInOneLine() throws IOException {
         String secured = kafka.bootstrapServers();
         Map<String, String> good = kafka.login(AGENT, SecuredKafka.PASSWORD);
-        assertThat(check(secured, good).output()).endsWith("agent.conf is usable\n");
-        assertRefused(secured, kafka.login(AGENT, "hunter2"), "the login is refused: ");
+        assertThat(check(secured, good).output()).endsWith("agent.conf is valid\n");
+        assertRefused(secured, kafka.login(AGENT, "hunter2"), "authentication failed: ");
 
         Map<String, String> strange = new TreeMap<>(good);
         strange.keySet().removeIf(name -> name.startsWith("ssl."));
-        assertRefused(secured, strange, "the broker's certificate comes from an authority that ");
-        assertRefused(secured, Map.of("security.protocol", "PLAINTEXT"), "the port asks for TLS: ");
-        assertRefused(kafka.broker().bootstrapServers(), good, "the port does not speak TLS, ");
-        assertRefused("127.0.0.1:" + FreePort.next(), good, "no connection can be made");
+        assertRefused(secured, strange, "the broker's certificate was issued by an untrusted CA: ");
+        assertRefused(secured, Map.of("security.protocol", "PLAINTEXT"), "the port requires TLS: ");
+        assertRefused(kafka.broker().bootstrapServers(), good, "the port does not use TLS, ");
+        assertRefused("127.0.0.1:" + FreePort.next(), good, "cannot connect to any bootstrap server");
     }
 }

@@ -46,7 +46,7 @@ class TailRescueTest {
                 // WAL of an older timeline is not served as the tail
                 HttpResponse<String> older = primary.getAsPeer("/wal?from=0/3000000&timeline=1");
                 assertThat(older.statusCode()).isEqualTo(409);
-                assertThat(older.body()).contains("this node's log ends on timeline " + (round + 1));
+                assertThat(older.body()).contains("this node's WAL ends on timeline " + (round + 1));
                 cluster.freeze(true, 1);
                 cluster.promote(standby.id.value(), primary);
                 assertThat(cluster.awaitEvent(standby.id.value(), EventKind.STANDBY_PROMOTE)

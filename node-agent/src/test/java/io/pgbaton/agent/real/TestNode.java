@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 final class TestNode implements AutoCloseable {
 
     private static final HttpClient HTTP = HttpClient.newHttpClient();
-    private static final String READY = "ready to take over";
+    private static final String READY = "Ready to take over";
 
     final NodeId id;
     final PostgresServer server;

@@ -62,12 +62,12 @@ class TurnedAwayTest {
                     .until(() ->
                             !Operator.query(node, "SELECT pg_conf_load_time()").equals(loaded));
             Operator.endSessionsOf(node);
-            assertThat(words(cluster, 2)).contains("does not let its agent in").contains("pg_hba.conf");
+            assertThat(words(cluster, 2)).contains("rejects the agent's connections").contains("pg_hba.conf");
             cluster.await(
                     1, beat -> beat.servesAs(Role.PRIMARY) && beat.server().wal() == null);
             node.replaceAgent();
             // the previous agent has already reported this
-            assertThat(words(cluster, 2)).contains("does not let its agent in");
+            assertThat(words(cluster, 2)).contains("rejects the agent's connections");
             Operator.execute(node, "CREATE TABLE written ()");
             Files.write(rules, before);
             // decisions that precede the agent's start are treated as addressed to the previous agent
@@ -109,7 +109,7 @@ class TurnedAwayTest {
             assertThat(cluster.awaitEvent(2, EventKind.AGENT_TURNED_AWAY)
                             .outcome()
                             .details())
-                    .contains("port " + first.server.port() + " is another server")
+                    .contains("port " + first.server.port() + " is a different server")
                     .contains("listens on port " + second.server.port());
             second.reconfigure("conninfo", second.server.conninfo());
             second.killAgent();
@@ -120,13 +120,13 @@ class TurnedAwayTest {
             second.server.pause();
             cluster.await(2, beat -> beat.server().state() == ServerState.HUNG);
             serve(cluster, second, ServiceAction.RESTART);
-            assertThat(service(cluster, 1)).contains("its server was restarted (it hung, and was killed)");
+            assertThat(service(cluster, 1)).contains("server restarted (it was unresponsive and was killed)");
             cluster.await(2, TestCluster::streams);
 
             Signal.STOP.sendTo(second.postmasterPid());
             cluster.await(2, beat -> beat.server().state() == ServerState.HUNG);
             cluster.decide(new Decision.Stop(cluster.id, cluster.version(), new Term(1), second.id));
-            assertThat(service(cluster, 2)).contains("is stopped, and stays so").contains("killed");
+            assertThat(service(cluster, 2)).contains("server stopped until an operator starts it").contains("killed");
             assertThat(second.server.processes().all()).isEmpty();
             assertThat(cluster.events(2, EventKind.NODE_SERVICE)).hasSize(2);
         }

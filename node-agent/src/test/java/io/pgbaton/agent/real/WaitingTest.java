@@ -49,11 +49,11 @@ class WaitingTest {
             node.startAgent();
             await("the wait")
                     .atMost(BOUND)
-                    .until(() -> node.log().contains("and restore_command has not brought it for "));
+                    .until(() -> node.log().contains("and restore_command has not fetched it for "));
             Files.createSymbolicLink(mounted, archive);
             cluster.await(2, TestCluster::streams);
             assertThat(node.server.query("SELECT count(*) FROM t")).isEqualTo("2");
-            assertThat(node.log()).doesNotContain("cloned anew");
+            assertThat(node.log()).doesNotContain("Cloning this node again", "cloned again");
         }
     }
 
@@ -89,7 +89,7 @@ class WaitingTest {
 
             await("the wait")
                     .atMost(BOUND)
-                    .until(() -> third.log().contains("the restartpoint of the server here is not over"));
+                    .until(() -> third.log().contains("waiting for a restartpoint on this server"));
             Signal.CONT.sendTo(checkpointer);
             assertThat(cluster.awaitEvent(3, EventKind.NODE_REJOIN).outcome().details())
                     .contains("rewound: ");

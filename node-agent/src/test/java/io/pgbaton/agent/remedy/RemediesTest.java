@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class RemediesTest {
 
     private static final StandbyDiagnosis GONE =
-            new StandbyDiagnosis.Lost("log gone at 0/3000000 on timeline 1", "n1 has no log");
+            new StandbyDiagnosis.Lost("log gone at 0/3000000 on timeline 1", "n1 has no WAL");
     private static final Remedies.Means ALL = new Remedies.Means(true, "/data", Long.MAX_VALUE);
     private static final Remedies.Means NO_CLONE = new Remedies.Means(false, "/data", Long.MAX_VALUE);
 
@@ -49,7 +49,7 @@ class RemediesTest {
     void requiresOperatorIfCloningIsDisabled() {
         assertThat(Remedies.next(GONE, TriedRemedies.NOTHING, NO_CLONE))
                 .isEqualTo(new Remedy.AskPerson(
-                        "n1 has no log; rejoin_by_clone is off: empty /data and run" + " `pgbaton standby clone`"));
+                        "n1 has no WAL; rejoin_by_clone is off, so empty /data and run" + " `pgbaton standby clone`"));
     }
 
     @Test
@@ -84,7 +84,7 @@ class RemediesTest {
                 .isInstanceOfSatisfying(Remedy.Wait.class, wait -> {
                     assertThat(wait.millis()).isEqualTo(1_000);
                     assertThat(wait.why())
-                            .startsWith("n1 has no log, and restore_command has not brought it for 3599 s: see that");
+                            .startsWith("n1 has no WAL, and restore_command has not fetched it for 3599 s; check that");
                 });
         assertThat(Remedies.next(new StandbyDiagnosis.InArchive(lost, 3_600_000), TriedRemedies.NOTHING, ALL))
                 .isInstanceOf(Remedy.CloneAnew.class);
@@ -93,10 +93,10 @@ class RemediesTest {
     @Test
     void streamsMissingWalFromPrimaryEvenIfCloningIsDisabled() {
         assertThat(Remedies.next(
-                        new StandbyDiagnosis.AtPrimary(new NodeId(1), "n2 has no log"),
+                        new StandbyDiagnosis.AtPrimary(new NodeId(1), "n2 has no WAL"),
                         TriedRemedies.NOTHING,
                         NO_CLONE))
-                .isEqualTo(new Remedy.FollowFirst(new NodeId(1), "n2 has no log"));
+                .isEqualTo(new Remedy.FollowFirst(new NodeId(1), "n2 has no WAL"));
     }
 
     @Test

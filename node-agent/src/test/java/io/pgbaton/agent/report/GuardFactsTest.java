@@ -31,8 +31,8 @@ class GuardFactsTest {
 
         assertThat(look(facts))
                 .containsExactly(
-                        new GuardFacts.Fact("b:1", 4, "its guard gave up term 4: so"),
-                        new GuardFacts.Fact("b:2", 0, "its guard killed it"));
+                        new GuardFacts.Fact("b:1", 4, "The guard gave up term 4: so"),
+                        new GuardFacts.Fact("b:2", 0, "The guard killed it"));
         assertThat(look(facts)).isEmpty();
         assertThat(state.resolve("facts.telling")).exists();
 

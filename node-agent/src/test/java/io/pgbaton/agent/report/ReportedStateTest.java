@@ -43,7 +43,7 @@ class ReportedStateTest {
         assertThat(ReportedState.in(state.resolve("missing")).lastKept()).isZero();
         assertThat(new StateDirectoryCheck(state.resolve("missing")).look(0).orElseThrow())
                 .contains(state.resolve("missing").toString())
-                .contains("cannot be written");
+                .contains("Cannot write");
         assertThat(new StateDirectoryCheck(state).look(0)).isEmpty();
     }
 }

@@ -98,7 +98,7 @@ class ServerEventsTest {
     void restartedAgentDoesNotRepeatEvents() {
         refused = Optional.of(new WriteProbe.Refused("58030", "could not write"));
         assertThat(look(agent(), primary()))
-                .containsExactly("server_up the server runs as PRIMARY", "server_degraded could not write");
+                .containsExactly("server_up PostgreSQL is running as PRIMARY", "server_degraded could not write");
 
         assertThat(look(agent(), primary())).isEmpty();
         assertThat(look(agent(), crashed())).singleElement().asString().startsWith("server_down ");
@@ -115,7 +115,7 @@ class ServerEventsTest {
 
         look(serverEvents, crashed());
         look(serverEvents, starting);
-        assertThat(look(serverEvents, primary())).containsExactly("server_up the server runs as PRIMARY");
+        assertThat(look(serverEvents, primary())).containsExactly("server_up PostgreSQL is running as PRIMARY");
     }
 
     @Test
@@ -131,7 +131,7 @@ class ServerEventsTest {
         }
         now += ServerEvents.OVER_MILLIS;
         assertThat(look(serverEvents, primary()))
-                .containsExactly("server_restored no longer: " + Reason.WRITE_REFUSED.meaning());
+                .containsExactly("server_restored Resolved: " + Reason.WRITE_REFUSED.meaning());
         assertThat(look(serverEvents, primary())).isEmpty();
     }
 
@@ -172,11 +172,11 @@ class ServerEventsTest {
                                 "pgbaton-backup:streaming")))
                 .isEmpty();
         assertThat(look(serverEvents, primary("n2:streaming", "n3:streaming")))
-                .containsExactly("child_node_new_connect standby n3 attached");
+                .containsExactly("child_node_new_connect Standby n3 connected");
         assertThat(look(serverEvents, primary("n3:streaming")))
-                .containsExactly("child_node_disconnect standby n2 detached");
+                .containsExactly("child_node_disconnect Standby n2 disconnected");
         assertThat(look(serverEvents, primary("n2:streaming", "n3:streaming")))
-                .containsExactly("child_node_reconnect standby n2 attached again");
+                .containsExactly("child_node_reconnect Standby n2 reconnected");
     }
 
     @Test
@@ -196,7 +196,7 @@ class ServerEventsTest {
         Files.writeString(state.resolve("facts"), "b:1 0 killed the server (pid 9): it was writable without a lease\n");
 
         assertThat(look(agent(), crashed()))
-                .containsExactly("node_fenced its guard killed the server (pid 9): it was writable without a lease");
+                .containsExactly("node_fenced The guard killed the server (pid 9): it was writable without a lease");
     }
 
     @Test
@@ -208,7 +208,7 @@ class ServerEventsTest {
         assertThat(look(serverEvents, primary()))
                 .singleElement()
                 .asString()
-                .startsWith("server_degraded replication slot sub1 holds 50331648 bytes of log back on this standby")
+                .startsWith("server_degraded Unused replication slot sub1 retains 50331648 bytes of WAL on this standby")
                 .contains("SELECT pg_drop_replication_slot('sub1')");
         assertThat(described).isEqualTo(1);
         unused = Map.of("sub1", 64L << 20);
@@ -218,6 +218,6 @@ class ServerEventsTest {
         assertThat(look(agent(), primary()))
                 .singleElement()
                 .asString()
-                .startsWith("server_restored no longer: replication slot sub1");
+                .startsWith("server_restored Resolved: unused replication slot sub1");
     }
 }

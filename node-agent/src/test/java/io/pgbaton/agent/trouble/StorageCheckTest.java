@@ -45,7 +45,7 @@ class StorageCheckTest {
         Files.write(directory.resolve("pg_wal/filler"), new byte[20 << 20]);
         assertThat(new StorageCheck(directory).look()).hasValueSatisfying(trouble -> {
             assertThat(trouble.reason()).isEqualTo(Reason.WAL_DISK_FULL);
-            assertThat(trouble.details()).contains(directory.toString()).contains("KiB left");
+            assertThat(trouble.details()).contains(directory.toString()).contains("KiB free");
         });
     }
 

@@ -109,7 +109,7 @@ class TroubleDetectorTest {
 
     @Test
     void reportsLowStandbySettingsImmediately() {
-        String low = "max_connections is 100 here, and 120 on its primary";
+        String low = "max_connections is 100 on this standby but 120 on its primary";
         Observation seen = running(
                 Role.STANDBY,
                 new ServerStatus.Receiver("host=n1", "streaming", 10L, 4_096L, 0L, false, null, low, true));

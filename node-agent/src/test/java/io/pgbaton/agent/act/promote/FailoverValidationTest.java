@@ -75,7 +75,7 @@ class FailoverValidationTest {
     void nonZeroExitStatusRejectsWithCommandOutput() throws IOException {
         assertThat(validation("echo not in this rack; exit 3", "5s").of(election))
                 .isEqualTo(new FailoverValidation.Verdict.Refused(
-                        "failover_validation_command ended with status 3: not in this rack"));
+                        "failover_validation_command exited with status 3: not in this rack"));
     }
 
     @Test
@@ -85,7 +85,7 @@ class FailoverValidationTest {
                 validation("sleep 600 & echo $! > " + pid + "; wait", "300ms").of(election);
         assertThat(verdict)
                 .isEqualTo(new FailoverValidation.Verdict.Refused(
-                        "failover_validation_command did not end within 300 ms"));
+                        "failover_validation_command timed out after 300 ms"));
         long child = Long.parseLong(Files.readString(pid).strip());
         Awaitility.await("the child process to exit")
                 .atMost(Duration.ofSeconds(10))

@@ -40,7 +40,7 @@ class WalTailFetchTest {
 
     private static final String SECRET = "of this cluster and no other";
     private static final String NOT_SIGNED = "not signed with this cluster's cluster_secret";
-    private static final String NO_PAGE = "is no page of this log";
+    private static final String NO_PAGE = "is not a valid WAL page for this server";
     private static final int PAGE = 8192;
     private static final int ADDRESS_AT = 8;
     private static final int SEGMENT = 4 * PAGE;

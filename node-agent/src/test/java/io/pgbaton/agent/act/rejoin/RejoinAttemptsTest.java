@@ -34,7 +34,7 @@ class RejoinAttemptsTest {
 
         next.broken(true, "the network broke");
         assertThat(next.tried().clones()).isEqualTo(1);
-        assertThat(next.lastFailure()).isEqualTo(" (the last one: the network broke)");
+        assertThat(next.lastFailure()).isEqualTo(" (last failure: the network broke)");
     }
 
     @Test

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class RejoinReportTest {
 
-    private static final String STANDBY = "standby of n2 again";
+    private static final String STANDBY = "Rejoined as a standby of n2";
     private static final Divergence FIRST = new Divergence(new Timeline(1), Optional.of(new Lsn(4096)), 100);
     private static final Divergence SECOND = new Divergence(new Timeline(2), Optional.of(new Lsn(8192)), 20);
 
@@ -85,7 +85,7 @@ class RejoinReportTest {
         report.rejoined(STANDBY, "");
         restarted().arrived(STANDBY);
 
-        assertThat(onlyEvent().details()).contains("rewound: 100 bytes of timeline 1", "5 committed transactions");
+        assertThat(onlyEvent().details()).contains("rewound: discarded 100 bytes of timeline 1", "5 committed transactions");
         assertThat(state).isEmptyDirectory();
     }
 
@@ -97,7 +97,7 @@ class RejoinReportTest {
         report.arrived(STANDBY);
         report.rejoined(STANDBY, "");
 
-        assertThat(onlyEvent().details()).contains("rewound: 100 bytes");
+        assertThat(onlyEvent().details()).contains("rewound: discarded 100 bytes");
     }
 
     @Test

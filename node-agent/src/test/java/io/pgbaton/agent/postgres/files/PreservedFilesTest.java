@@ -91,7 +91,7 @@ class PreservedFilesTest {
 
         sparse(data.resolve("archive/3"), 16);
         assertThat(own.obstacle().orElseThrow())
-                .contains("at most 256 MB of it")
+                .contains("at most 256 MB can be preserved")
                 .endsWith("move " + data.resolve("archive") + " (266 MB) out of the data directory");
         assertThatThrownBy(own::keep).hasMessageContaining("out of the data directory");
         assertThat(root.resolve("state")).isEmptyDirectory();

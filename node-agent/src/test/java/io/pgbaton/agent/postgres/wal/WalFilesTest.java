@@ -29,12 +29,12 @@ class WalFilesTest {
         WalFiles files = WalFiles.of(directory, new Timeline(1));
 
         assertThatCode(() -> files.check(tail(pages(1, 2, FORMAT)), FROM)).doesNotThrowAnyException();
-        assertThatThrownBy(() -> files.check(tail(pages(4, 2, FORMAT)), FROM)).hasMessageContaining("no page");
+        assertThatThrownBy(() -> files.check(tail(pages(4, 2, FORMAT)), FROM)).hasMessageContaining("not a valid WAL page");
         assertThatThrownBy(() -> files.check(tail(pages(1, 2, (short) 7)), FROM))
-                .hasMessageContaining("no page");
+                .hasMessageContaining("not a valid WAL page");
         byte[] broken = pages(1, 2, FORMAT);
         assertThatThrownBy(() -> files.check(tail(java.util.Arrays.copyOf(broken, broken.length - 1)), FROM))
-                .hasMessageContaining("no page");
+                .hasMessageContaining("not a valid WAL page");
     }
 
     private Path tail(byte[] pages) throws IOException {
