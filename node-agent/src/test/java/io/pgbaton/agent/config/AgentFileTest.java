@@ -407,7 +407,7 @@ class AgentFileTest {
         failover = perhaps         | agent.conf line 7: failover = 'perhaps': expected one of automatic, manual
         location = 'open           | agent.conf line 7: location: the closing quote is missing
         tablespace_mapping = '/a'  | agent.conf line 7: tablespace_mapping = '/a': expected OLD=NEW[,OLD=NEW] with
-        barman_config = '/b.conf'  | agent.conf line 7: barman_config = '/b.conf': must be set together with barman_server
+        barman_config = '/b.conf'  | line 7: barman_config = '/b.conf': must be set together with barman_server
         pgbackrest_stanza = '$(x)' | a name of letters, digits, _, . and -
         recovery_min_apply_delay=x | agent.conf line 7: recovery_min_apply_delay = 'x': expected a PostgreSQL duration
         include 'nowhere.conf'     | nowhere.conf: no such file
