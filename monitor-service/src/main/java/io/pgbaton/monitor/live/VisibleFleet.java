@@ -10,6 +10,7 @@ import io.pgbaton.service.access.Caller;
 import io.pgbaton.service.login.CurrentCaller;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Instant;
+import java.util.stream.Stream;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
